@@ -48,7 +48,8 @@ class ReadmeTest
     {
         try
         {
-            lockstep("up", "--market", "--free-ports", "--no-warm-up");
+            final String up = find("lockstep (up [^#]*?) *#", block("lockstep up")).group(1);
+            lockstep((up + " --free-ports --no-warm-up").split(" "));
             final MatchResult fill = find(FILL, shell(block("java --add-opens")));
             final String query = find("lockstep cql \"(.*= )\\d+\"", block("lockstep cql")).group(1) + fill.group(1);
             final String rows = await().atMost(2, TimeUnit.MINUTES)
@@ -59,6 +60,8 @@ class ReadmeTest
             assertEquals(printed.get(0), rows.lines().findFirst().orElseThrow());
             find("\n" + fill.group(1) + " +1001 +" + fill.group(3) + " +" + fill.group(2) + "\n", rows);
             find("\"executedQty\":\"0.00100\".*\"status\":\"FILLED\"", shell(block("curl ")));
+            await().atMost(2, TimeUnit.MINUTES)
+                .untilAsserted(() -> find("unsafe defaults in force: none found\n$", lockstep("status")));
         }
         finally
         {
