@@ -35,6 +35,19 @@ public final class ChainFollower
     {
     }
 
+    /**
+     * The ids that a request's check and its command use.
+     *
+     * @param queried the core's answer to a query of that order, so that the check needs no further one; may be null.
+     */
+    public record Target(OrderIdentifier name, Outcome queried)
+    {
+        public static Target of(final OrderIdentifier name)
+        {
+            return new Target(name, null);
+        }
+    }
+
     /** @param keepsOrderId whether FIX reports one OrderID for a chain. Otherwise every id means its own order. */
     public ChainFollower(final AsyncClusterClient port, final boolean keepsOrderId)
     {
@@ -70,18 +83,24 @@ public final class ChainFollower
     }
 
     /** As {@link #latest}, but up to date, for a request whose order is checked before its command is sent. */
-    public CompletableFuture<OrderIdentifier> resolve(
-        final HttpCall call, final int instrumentId, final OrderIdentifier name)
+    public CompletableFuture<Target> resolve(final HttpCall call, final int instrumentId, final OrderIdentifier name)
     {
         if (!mayMeanChain(call, name))
         {
-            return completedFuture(name);
+            return completedFuture(Target.of(name));
         }
         final QueryOrder query = new QueryOrder(call.accountId(), instrumentId, name.orderId(), null);
 
         return cluster.submit(call, query).thenCompose((outcome) ->
-            ClusterFacade.isRejected(outcome) || isReplaced(call, name, outcome.order()) ?
-            cluster.read(call, (model) -> latest(call, model, name)) : completedFuture(name));
+        {
+            final Target named = new Target(name, outcome);
+            if (!ClusterFacade.isRejected(outcome) && !isReplaced(call, name, outcome.order()))
+            {
+                return completedFuture(named);
+            }
+            return cluster.read(call, (model) -> latest(call, model, name))
+                .thenApply((latest) -> latest.equals(name) ? named : Target.of(latest));
+        });
     }
 
     /**

@@ -96,18 +96,27 @@ public final class HttpFixture implements AutoCloseable
     public HttpFixture(
         final Path directory, final WebSocketLimits limits, final RateLimits rateLimits) throws IOException
     {
-        this(directory, limits, rateLimits, true);
+        this(directory, limits, rateLimits, true, false);
     }
 
     /** A gateway that has no store configured. */
     public static HttpFixture withoutStore(final Path directory) throws IOException
     {
-        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, false);
+        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, false, false);
+    }
+
+    /** A gateway that takes the OrderID of a FIX chain for its latest order. */
+    public static HttpFixture followingChains(final Path directory) throws IOException
+    {
+        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, true, true);
     }
 
     private HttpFixture(
-        final Path directory, final WebSocketLimits limits, final RateLimits rateLimits, final boolean hasStore)
-        throws IOException
+        final Path directory,
+        final WebSocketLimits limits,
+        final RateLimits rateLimits,
+        final boolean hasStore,
+        final boolean followsChains) throws IOException
     {
         final Path file = directory.resolve("api.keys");
         final StringBuilder lines = new StringBuilder();
@@ -127,7 +136,7 @@ public final class HttpFixture implements AutoCloseable
             new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros,
             (query) -> CompletableFuture.completedFuture(
                 "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"),
-            AdminSettings.UNSET, ExecutionIds.REPORT, false);
+            AdminSettings.UNSET, ExecutionIds.REPORT, followsChains);
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

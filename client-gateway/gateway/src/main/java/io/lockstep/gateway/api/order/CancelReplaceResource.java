@@ -119,7 +119,7 @@ public final class CancelReplaceResource
             null != limitMode && isFirst("orderRateLimitExceededMode", limitMode, "CANCEL_ONLY", "DO_NOTHING");
         final OrderResource.Cancellation cancel = new OrderResource.Cancellation(
             instrument,
-            OrderParams.orderName(params, "cancelOrderId", "cancelOrigClientOrderId"),
+            ChainFollower.Target.of(OrderParams.orderName(params, "cancelOrderId", "cancelOrigClientOrderId")),
             OrderParams.changeId(call, "cancelNewClientOrderId"),
             CancelRestriction.of(params));
         final NewOrder order = orderParams.newOrder(call, instrument);
@@ -251,7 +251,7 @@ public final class CancelReplaceResource
             final int instrumentId = wanted.instrument().instrumentId();
 
             return preconditions
-                .check(call, wanted.command(), instrumentId, wanted.old(), wanted.cancel().restriction())
+                .check(call, wanted.command(), instrumentId, wanted.cancel().target(), wanted.cancel().restriction())
                 .thenCompose((violation) -> violation.isEmpty() ?
                     replace(call, wanted, name) :
                     completedFuture(violation.get()).thenAccept((error) -> failed(call, error, true)));

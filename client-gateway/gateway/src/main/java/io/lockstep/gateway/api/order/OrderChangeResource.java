@@ -2,6 +2,7 @@ package io.lockstep.gateway.api.order;
 
 import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.ChainFollower;
+import io.lockstep.gateway.api.ChainFollower.Target;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderIdentifier;
@@ -113,11 +114,11 @@ public final class OrderChangeResource
         final String oldClientOrderId)
     {
         final int instrumentId = instrument.instrumentId();
-        return (name.hasBoth() ? chains.resolve(call, instrumentId, name) : completedFuture(name))
+        return (name.hasBoth() ? chains.resolve(call, instrumentId, name) : completedFuture(Target.of(name)))
             .thenCompose((target) ->
             {
                 final AmendOrder command = new AmendOrder(
-                    call.accountId(), instrumentId, target.orderId(), target.clientOrderId(), quantity,
+                    call.accountId(), instrumentId, target.name().orderId(), name.clientOrderId(), quantity,
                     Objects.equals(newClientOrderId, oldClientOrderId) ? null : newClientOrderId);
                 return preconditions.require(call, command, instrumentId, target, CancelRestriction.NONE)
                     .thenCompose((ignored) -> chains.execute(call, name, command, name.hasBoth()));

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.api.order;
 
+import io.lockstep.gateway.api.ChainFollower.Target;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.OrderFilterChecker.Failure;
@@ -150,10 +151,10 @@ public final class OrderPreconditions
         final HttpCall call,
         final ClusterCommand command,
         final int instrumentId,
-        final OrderIdentifier name,
+        final Target target,
         final CancelRestriction restriction)
     {
-        return check(call, command, instrumentId, name, restriction).thenAccept((violation) ->
+        return check(call, command, instrumentId, target, restriction).thenAccept((violation) ->
         {
             if (violation.isPresent())
             {
@@ -164,7 +165,8 @@ public final class OrderPreconditions
 
     /**
      * Checks that both ids name the same order, if both were sent, and that its status meets the restriction. This
-     * queries the cluster first. The ids never change, but the status may change before the command arrives.
+     * queries the cluster first, unless the target has the answer. The ids never change, but the status may change
+     * before the command arrives.
      *
      * @return the violation, or empty if the command must be sent.
      */
@@ -172,16 +174,19 @@ public final class OrderPreconditions
         final HttpCall call,
         final ClusterCommand command,
         final int instrumentId,
-        final OrderIdentifier name,
+        final Target target,
         final CancelRestriction restriction)
     {
+        final OrderIdentifier name = target.name();
         if (!isChecked(name, restriction))
         {
             return completedFuture(Optional.empty());
         }
         final QueryOrder query = new QueryOrder(
             call.accountId(), instrumentId, name.orderId(), name.hasBoth() ? null : name.clientOrderId());
-        return cluster.submit(call, query).thenCompose((outcome) ->
+        final CompletableFuture<Outcome> queried =
+            null == target.queried() ? cluster.submit(call, query) : completedFuture(target.queried());
+        return queried.thenCompose((outcome) ->
         {
             if (ClusterFacade.isRejected(outcome))
             {

@@ -3,6 +3,7 @@ package io.lockstep.gateway.api.order;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.ChainFollower;
+import io.lockstep.gateway.api.ChainFollower.Target;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HistoryPager;
 import io.lockstep.gateway.api.HttpCall;
@@ -66,24 +67,28 @@ public final class OrderResource
      *
      * @param cancelId the client's id for the cancel itself; may be null.
      */
-    record Cancellation(
-        Instrument instrument, OrderIdentifier name, String cancelId, CancelRestriction restriction)
+    record Cancellation(Instrument instrument, Target target, String cancelId, CancelRestriction restriction)
     {
+        OrderIdentifier name()
+        {
+            return target.name();
+        }
+
         CancelOrder command(final long accountId)
         {
             return new CancelOrder(
-                accountId, instrument.instrumentId(), name.orderId(), name.clientOrderId(), cancelId);
+                accountId, instrument.instrumentId(), name().orderId(), name().clientOrderId(), cancelId);
         }
 
         boolean isChecked()
         {
-            return OrderPreconditions.isChecked(name, restriction);
+            return OrderPreconditions.isChecked(name(), restriction);
         }
 
         /** The request with the ids that its check and its command use. */
         CompletableFuture<Cancellation> resolve(final HttpCall call, final ChainFollower chains)
         {
-            return !isChecked() ? completedFuture(this) : chains.resolve(call, instrument.instrumentId(), name)
+            return !isChecked() ? completedFuture(this) : chains.resolve(call, instrument.instrumentId(), name())
                 .thenApply((latest) -> new Cancellation(instrument, latest, cancelId, restriction));
         }
     }
@@ -200,7 +205,7 @@ public final class OrderResource
     {
         final Cancellation wanted = new Cancellation(
             symbols.mandatoryInstrument(call),
-            OrderParams.orderName(call.params(), "orderId", "origClientOrderId"),
+            Target.of(OrderParams.orderName(call.params(), "orderId", "origClientOrderId")),
             OrderParams.changeId(call, "newClientOrderId"),
             CancelRestriction.of(call.params()));
         call.params().requireAllRead();
@@ -210,10 +215,11 @@ public final class OrderResource
     CompletableFuture<Void> cancel(final HttpCall call, final Cancellation wanted)
     {
         return wanted.resolve(call, chains)
-            .thenCompose((target) ->
+            .thenCompose((resolved) ->
             {
-                final CancelOrder command = target.command(call.accountId());
-                return preconditions.require(call, command, command.instrumentId(), target.name(), wanted.restriction())
+                final CancelOrder command = resolved.command(call.accountId());
+                return preconditions
+                    .require(call, command, command.instrumentId(), resolved.target(), wanted.restriction())
                     .thenCompose((ignored) -> chains.execute(call, wanted.name(), command, wanted.isChecked()));
             })
             .thenApply(OrderResource::requireNotCancelledBefore)

@@ -82,6 +82,33 @@ class CancelRoutesTest
     }
 
     @Test
+    void shouldQueryACheckedOrderOnceIfItHasNoReplacement() throws IOException
+    {
+        try (HttpFixture http = HttpFixture.followingChains(directory))
+        {
+            http.cluster.answer = (command) -> OrderRoutesTest.applied(
+                command, command instanceof CancelOrder ? OrderStatus.CANCELED : OrderStatus.NEW, 0, List.of());
+            final String order = "symbol=BTCUSDT&orderId=42";
+            final String bothIds = order + "&origClientOrderId=" +
+                http.cluster.answer.apply(new QueryOrder(ALICE, 1, 42, null)).order().clientOrderId();
+            final List<String> sent = List.of(
+                "DELETE " + ORDER + " " + order + "&cancelRestrictions=ONLY_NEW",
+                "DELETE " + ORDER + " " + bothIds,
+                "PUT " + ORDER + "/amend/keepPriority " + bothIds + "&newQty=0.01",
+                "POST " + ORDER + "/cancelReplace " + REPLACE + "STOP_ON_FAILURE").stream().map((line) ->
+                {
+                    final String[] request = line.split(" ");
+                    http.cluster.commands.clear();
+                    http.signed(request[0], request[1], request[2], http.alice);
+                    return http.cluster.commands.stream().map((it) -> it.getClass().getSimpleName()).toList() + "";
+                }).toList();
+            assertEquals(
+                List.of("[QueryOrder, CancelOrder]", "[QueryOrder, CancelOrder]", "[QueryOrder, AmendOrder]",
+                "[QueryOrder, ReplaceOrder]"), sent);
+        }
+    }
+
+    @Test
     void shouldSayOfAnEndedOrderThatItHasEnded() throws IOException
     {
         try (HttpFixture http = withOrder(OrderStatus.CANCELED))
