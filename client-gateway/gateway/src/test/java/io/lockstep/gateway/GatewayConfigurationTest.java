@@ -116,6 +116,21 @@ class GatewayConfigurationTest
         assertEquals(configuration.describe(), GatewayConfiguration.load(printed).describe());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "defaults=0.7, false",
+        "defaults=0.8, false",
+        "defaults=0.8 fix.order.entry.port=9000, true",
+        "defaults=0.8 fix.order.entry.port=9000 fix.replace.keeps.order.id=false, false",
+        "fix.order.entry.port=9000, false",
+        "fix.replace.keeps.order.id=true, true"})
+    void shouldFollowChainsOnlyWithFixOrTheKeyItself(final String lines, final boolean followsChains)
+        throws IOException
+    {
+        properties.load(new StringReader(lines.replace(' ', '\n')));
+        assertEquals(followsChains, new GatewayConfiguration(properties).fix().followsChains());
+    }
+
     @Test
     void shouldLetASingleKeyOverrideTheReleaseAndRejectAnUnknownRelease()
     {

@@ -74,6 +74,11 @@ final class RoleSettings
             addGatewayKeys(cluster, 0 == index, values);
         }
         values.putAll(cluster.defaults().settingsOf(role.word()));
+        if (!cluster.hasFix())
+        {
+            // With fix.replace.keeps.order.id, even a gateway without FIX follows chains.
+            values.keySet().removeIf((key) -> key.startsWith("fix."));
+        }
         return values;
     }
 

@@ -39,6 +39,11 @@ record LocalSettings(InstanceSettings settings, SmallMachineOverlay overlay)
             values.keySet().removeIf((key) -> key.startsWith("cql.keyspace."));
         }
         values.putAll(instance.defaults().settingsOf(role.word()));
+        if (!instance.hasFix())
+        {
+            // With fix.replace.keeps.order.id, even a gateway without FIX follows chains.
+            values.keySet().removeIf((key) -> key.startsWith("fix."));
+        }
         values.putAll(overlay.settings(role, settings));
         if (ProcessRole.NODE == role)
         {

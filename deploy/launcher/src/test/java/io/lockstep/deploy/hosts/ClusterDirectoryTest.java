@@ -267,6 +267,18 @@ class ClusterDirectoryTest
     }
 
     @Test
+    void shouldGiveAGatewayTheDefaultsOfFixOnlyWithFix() throws IOException
+    {
+        for (final boolean hasFix : List.of(true, false))
+        {
+            final Map<String, String> gateway = TestClusters.bundle(dir.resolve("" + hasFix), full().fix(hasFix), "g1")
+                .properties(Role.GATEWAY.settingsFile());
+            assertEquals(hasFix ? "true" : null, gateway.get("fix.replace.keeps.order.id"));
+            assertEquals(hasFix ? "false" : null, gateway.get("fix.logon.shared"));
+        }
+    }
+
+    @Test
     void shouldGiveAnEarlierReleaseOnlyTheKeysThatItKnows() throws IOException
     {
         final List<String> lines = new ArrayList<>();

@@ -84,6 +84,18 @@ class ConfigurationTest
         assertEquals("/srv/exchange/data/journal", bridge.get("journal.dir"));
     }
 
+    @Test
+    void shouldGiveAGatewayTheDefaultsOfFixOnlyWithFix(@TempDir final Path directory)
+    {
+        final Instance saved = new Instance(directory);
+        saved.save(settings);
+        saved.setFix(true);
+        assertEquals("true", values(saved, GATEWAY, 0).get("fix.replace.keeps.order.id"));
+        saved.setFix(false);
+        assertEquals(
+            List.of(), values(saved, GATEWAY, 0).keySet().stream().filter((key) -> key.startsWith("fix.")).toList());
+    }
+
     /** Whatever is no address, path or count of replicas must be equal, or printed. */
     @ParameterizedTest
     @EnumSource(ProcessRole.class)
