@@ -1,5 +1,6 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.parts.StatusPageClient.Contact;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.status.NodeStatus;
 import java.util.ArrayList;
@@ -20,8 +21,8 @@ record ClusterHealth(List<Fault> faults, String leader, long featureLevel, boole
 {
     static final long UNKNOWN = -1;
 
-    /** A process that is not ready. */
-    record Fault(String host, Role role, String reason)
+    /** A process that is not ready, or whose status page gives no answer. */
+    record Fault(String host, Role role, String reason, boolean hasAnswered)
     {
         boolean isNode()
         {
@@ -45,7 +46,8 @@ record ClusterHealth(List<Fault> faults, String leader, long featureLevel, boole
             }
             if (!entry.ready() && !(isNode && ClusterPoller.NO_GENESIS.equals(entry.reason())))
             {
-                faults.add(new Fault(process.host(), process.role(), entry.reason()));
+                faults.add(
+                    new Fault(process.host(), process.role(), entry.reason(), Contact.ANSWERED == entry.contact()));
             }
         }
         return new ClusterHealth(

@@ -18,8 +18,8 @@ import java.util.Map;
  * @param appliedMark identifies the bundle and its package.
  */
 record HostState(
-    String host, Stage stage, ClusterDescription installed, List<String> changes, boolean restartsNode,
-    boolean goesBack, String appliedMark)
+    String host, Stage stage, ClusterDescription installed, List<String> changes, boolean runsNode,
+    boolean restartsNode, boolean goesBack, String appliedMark)
 {
     /** How far {@code cluster apply} has come on a host. It is marked before its bundle runs, and once it is ready. */
     enum Stage
@@ -50,13 +50,14 @@ record HostState(
         bundle.roles().stream().filter((role) -> !survey.running().contains(role))
             .forEach((role) -> changes.add("the " + role.word() + " is not running"));
 
-        final boolean restartsNode = survey.running().contains(Role.NODE) && bundle.roles().contains(Role.NODE) &&
+        final boolean runsNode = survey.running().contains(Role.NODE);
+        final boolean restartsNode = runsNode && bundle.roles().contains(Role.NODE) &&
             (hasOtherPackage || paths.stream().anyMatch((path) -> isReadByNode(path, bundle)));
         final String mark = sha256((null == deb ? "" : deb.sum()) + bundle.files());
         return new HostState(
             bundle.host(), stageOf(survey, changes.isEmpty() && paths.isEmpty() && mark.equals(survey.mark())),
             new ClusterDescription(HostFiles.parse(survey.texts().getOrDefault(HostFiles.DESCRIPTION, ""))), changes,
-            restartsNode, null != deb && deb.release().isBefore(survey.release()), mark);
+            runsNode, restartsNode, null != deb && deb.release().isBefore(survey.release()), mark);
     }
 
     private static Stage stageOf(final RemoteHosts.Survey survey, final boolean isCurrent)

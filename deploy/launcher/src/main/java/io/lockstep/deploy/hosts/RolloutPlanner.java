@@ -124,7 +124,15 @@ final class RolloutPlanner
 
     private boolean isFirstInstall()
     {
-        return !health.hasGenesis() && states.stream().anyMatch((state) -> isNode(state) && Stage.NEW == state.stage());
+        return !health.hasGenesis() && states.stream().noneMatch(this::mayServeUnseen) &&
+            states.stream().anyMatch((state) -> isNode(state) && Stage.NEW == state.stage());
+    }
+
+    /** Silence does not show that there was no genesis, because a firewall may drop this machine's requests. */
+    private boolean mayServeUnseen(final HostState state)
+    {
+        return state.runsNode() && Stage.NEW != state.stage() &&
+            health.has(nodeOn(state.host()).and((fault) -> !fault.hasAnswered()));
     }
 
     private boolean switchesTunnel(final HostState state)

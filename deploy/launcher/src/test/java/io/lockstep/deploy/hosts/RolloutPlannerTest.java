@@ -38,6 +38,7 @@ class RolloutPlannerTest
         "a new disk             | CNC CC CCC | n0 | n1    | n1//",
         "a first install        | NNN NN NNN | '' | " + ALL + " | n0 n1 n2//b g1 g2 f s",
         "one began by hand      | ONN NN NNN | '' | " + ALL + " | n0 n1 n2//b g1 g2 f s",
+        "one is held            | ONN NN NNN | '' | " + ALL + " | n0 n1 n2//b g1 g2 f s",
         "an interrupted install | NNN NN NNN | n0 | n2 g1 g2 b f s | n2/n1 n0/b g1 g2 f s",
         "a new address of n1    | ONO OO OOO | n0 | n1    | n1/b g1 g2 f s n2 n0/",
         "a new address of n1    | OCC CC CCC | n2 | n1    | /n0/"})
@@ -62,6 +63,7 @@ class RolloutPlannerTest
         "only gateways change   | CCC OO CCC | n0 | n2       | Not ready: the node on n2 (down).",
         "nothing changes        | CCC CC CCC | n0 | n2       | Not ready: the node on n2 (down).",
         "no status page answers | OOO OO OOO | '' | " + ALL + " | check that --operator admits",
+        "silence and a new disk | ONO OO OOO | '' | " + ALL + " | check that --operator admits",
         "a second node is down  | OUO OO OOO | '' | n1 n2    | Not ready: the node on n2 (down).",
         "beside a new disk      | ONO OO OOO | '' | n1 n2    | Not ready: the node on n2 (down).",
         "a new address of n1    | ONO OO OOO | '' | n1 n2    | Not ready: the node on n2 (down).",
@@ -89,10 +91,16 @@ class RolloutPlannerTest
             final Stage stage = Stage.values()["NUOC".indexOf(initial)];
             final ClusterDescription installed = Map.of(Stage.NEW, NONE, Stage.CURRENT, CLUSTER)
                 .getOrDefault(stage, before);
-            states.add(new HostState(CLUSTER.hosts().get(states.size()), stage, installed, List.of(), true,
-                "a rollback".equals(scenario), ""));
+            states.add(new HostState(CLUSTER.hosts().get(states.size()), stage, installed, List.of(),
+                !"one is held".equals(scenario), true, "a rollback".equals(scenario), ""));
         }
-        return new RolloutPlanner(CLUSTER, states, TestClusters.health(CLUSTER, leader, down)).plan();
+        final ClusterHealth health = TestClusters.health(CLUSTER, leader, down);
+        final List<ClusterHealth.Fault> faults = health.faults().stream().map((it) -> new ClusterHealth.Fault(
+            it.host(), it.role(), it.reason(), "one began by hand".equals(scenario) && "n0".equals(it.host())))
+            .toList();
+        return new RolloutPlanner(
+            CLUSTER, states, new ClusterHealth(faults, leader, health.featureLevel(), health.hasGenesis(), true))
+            .plan();
     }
 
     private static String names(final List<HostState> states)

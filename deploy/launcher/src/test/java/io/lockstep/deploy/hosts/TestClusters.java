@@ -68,7 +68,7 @@ final class TestClusters
     {
         final List<ClusterHealth.Fault> faults = ClusterProcess.of(cluster).stream()
             .filter((process) -> List.of(down.split(" ")).contains(process.host()))
-            .map((process) -> new ClusterHealth.Fault(process.host(), process.role(), "down")).toList();
+            .map((process) -> new ClusterHealth.Fault(process.host(), process.role(), "down", false)).toList();
         final boolean hasAnswer = faults.stream().filter(ClusterHealth.Fault::isNode).count() < 3;
         return new ClusterHealth(faults, leader, hasAnswer ? 8 : ClusterHealth.UNKNOWN, hasAnswer, true);
     }
