@@ -95,8 +95,8 @@ public final class ClusterApplier
         rotator.writeKeys();
         final ClusterDirectory.Rendering rendering = directory.render(deb, Mode.DRY_RUN != mode);
         cluster = rendering.cluster();
-        final List<HostState> states = rendering.bundles().values().stream()
-            .map((bundle) -> HostState.of(bundle, rendering.deb(), hosts.survey(bundle))).toList();
+        final List<HostState> states =
+            rendering.bundles().values().stream().map((bundle) -> survey(bundle, rendering.deb())).toList();
         show(states);
         if (Mode.HELD == mode)
         {
@@ -117,6 +117,16 @@ public final class ClusterApplier
         }
         carryOut(plan);
         out.accept("all " + states.size() + " hosts are current; " + plan.all().size() + " ran their bundles");
+    }
+
+    private HostState survey(final Bundle bundle, final DebianPackage deb)
+    {
+        final RemoteHosts.Survey survey = hosts.survey(bundle);
+        if (null == deb && bundle.files().containsKey(HostFiles.PRINCIPALS))
+        {
+            rotator.requireReadableOn(bundle.host(), survey.release());
+        }
+        return HostState.of(bundle, deb, survey);
     }
 
     private static void requireLevel(final Release release, final ClusterHealth health)

@@ -68,7 +68,8 @@ public final class SecretRotator
     public SecretRotator(final Path dir)
     {
         instance = new Instance(dir);
-        stateFile = instance.principalsFile().resolveSibling("rotation.properties");
+        // The keys are copied to a prepared site, which would go on writing this round over later ones.
+        stateFile = instance.dir().resolve("rotation.properties");
     }
 
     /**
@@ -96,11 +97,15 @@ public final class SecretRotator
                     "upgrade the cluster first");
             });
         final Map<String, String> principals = HostFiles.properties(instance.principalsFile());
-        final List<String> chosen = !names.isEmpty() ? names : Stream.concat(
-            OWN.stream().filter((id) -> principals.containsKey(key(id, "secret"))), Stream.of(SEALING)).toList();
+        final List<String> chosen = new ArrayList<>(!names.isEmpty() ? names : Stream.concat(
+            OWN.stream().filter((id) -> principals.containsKey(key(id, "secret"))), Stream.of(SEALING)).toList());
         if (endsSbeKeys && !chosen.contains(GATEWAY))
         {
             throw new UsageFailure("--end-sbe-keys: needs a new secret for " + GATEWAY + ", which issues them");
+        }
+        if (endsSbeKeys && !chosen.contains(SEALING) && sealsWithAGatewaysSecret(principals))
+        {
+            chosen.add(SEALING);
         }
         final Map<String, String> state = new TreeMap<>(Map.of(ROUND, Round.ACCEPT.name()));
         for (final String name : chosen)
@@ -112,6 +117,14 @@ public final class SecretRotator
         state.compute(ENDS_SBE_KEYS, (key, none) -> endsSbeKeys ? "true" : null);
         save(state);
         return chosen;
+    }
+
+    private boolean sealsWithAGatewaysSecret(final Map<String, String> principals)
+    {
+        final String active =
+            SealingKeys.in(HostFiles.read(instance.apiKeysFile())).stream().findFirst().orElse(DERIVED_SEALING_KEY);
+        return DERIVED_SEALING_KEY.equals(active) || Stream.of("secret", "retired").anyMatch(
+            (field) -> DescriptionReader.items(principals.getOrDefault(key(GATEWAY, field), "")).contains(active));
     }
 
     private String secretOf(final String id, final Map<String, String> principals)
@@ -179,12 +192,28 @@ public final class SecretRotator
     /** @throws CommandFailure if the release's nodes would reject the principals file. */
     static void requireReadable(final Path principalsFile, final Release release)
     {
-        if (release.isBefore(Release.FIRST_GUARDED) && NEWER_FIELD.matcher(HostFiles.read(principalsFile)).find())
+        if (isRejected(principalsFile, release))
         {
             throw new CommandFailure("release " + release.version() + " rejects the fields overlap and retired in " +
                 principalsFile + "; complete the rotation, and delete each line with .retired, which ends the SBE " +
                 "keys from before it");
         }
+    }
+
+    /** @throws CommandFailure if a host keeps a release that would reject the principals file. */
+    void requireReadableOn(final String host, final Release installed)
+    {
+        if (isRejected(instance.principalsFile(), installed))
+        {
+            throw new CommandFailure("no host was changed, because " + host + " has release " + installed.version() +
+                ", which rejects the fields overlap and retired in " + instance.principalsFile() + "; to upgrade " +
+                "it, add --package");
+        }
+    }
+
+    private static boolean isRejected(final Path principalsFile, final Release release)
+    {
+        return release.isBefore(Release.FIRST_GUARDED) && NEWER_FIELD.matcher(HostFiles.read(principalsFile)).find();
     }
 
     private void writePrincipal(final String id, final Round round, final Map<String, String> state)
@@ -205,7 +234,8 @@ public final class SecretRotator
         write(instance.principalsFile(), text);
         if (Round.ACCEPT != round)
         {
-            Stream.of(stateFile.getParent().toFile().listFiles((dir, name) -> name.endsWith(".key"))).map(File::toPath)
+            final File keys = instance.principalsFile().getParent().toFile();
+            Stream.of(keys.listFiles((dir, name) -> name.endsWith(".key"))).map(File::toPath)
                 .filter((file) -> HostFiles.read(file).contains(id + ":" + old))
                 .forEach((file) -> write(file, HostFiles.read(file).replace(id + ":" + old, id + ":" + next)));
         }
@@ -266,7 +296,7 @@ public final class SecretRotator
 
     private void save(final Map<String, String> state)
     {
-        write(stateFile, HostFiles.format("A rotation that lockstep cluster apply has yet to complete.", state));
+        write(stateFile, HostFiles.format("A rotation that is not complete yet. Do not copy this file.", state));
         writeKeys();
     }
 

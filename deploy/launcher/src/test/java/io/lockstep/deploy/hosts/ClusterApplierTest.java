@@ -33,6 +33,7 @@ class ClusterApplierTest
     private final List<String> actions = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private String leader = "n0";
+    private String release = "0.8.0";
     private long featureLevel = 8;
 
     @TempDir
@@ -53,7 +54,7 @@ class ClusterApplierTest
                 had.roles().forEach((it) -> texts.put(it.settingsFile(), had.files().get(it.settingsFile()).text()));
                 texts.put(HostFiles.DESCRIPTION, had.cluster().text());
             }
-            return new Survey(marks.getOrDefault(bundle.host(), ""), new Release("0.8.0"),
+            return new Survey(marks.getOrDefault(bundle.host(), ""), new Release(release),
                 packageSums.getOrDefault(bundle.host(), ""), sums, texts,
                 null == had ? Set.of() : Set.copyOf(had.roles()));
         }
@@ -178,6 +179,18 @@ class ClusterApplierTest
         assertEquals("n1 n2 move n0 " + "n0 n2 move n1 b " + "n1 n2 move n0", apply(null, Mode.APPLY));
 
         assertEquals("", apply(null, Mode.APPLY));
+    }
+
+    @Test
+    void shouldGiveNoSecondSecretToAReleaseThatRejectsIt() throws IOException
+    {
+        release = "0.7.0";
+        new SecretRotator(dir).begin(List.of("bridge"), false, false);
+
+        assertRefused("n0 has release 0.7.0", null);
+
+        assertEquals(List.of(), actions);
+        assertTrue(apply(TestClusters.deb(dir, "0.8.0"), Mode.APPLY).startsWith("n1 n2 move n0"));
     }
 
     private void edit(final String line) throws IOException

@@ -4,6 +4,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ class SecretRotatorTest
         IDS.forEach((id) -> assertFalse(keys().accept(id, rounds.get(0)), id));
         assertNotEquals(rounds.get(0).sealing.get(0), keys().sealing.get(0));
         assertEquals(rounds.get(0).inUse.get(1), keys().principals.get("principal.gateway.retired"));
-        assertFalse(Files.exists(dir.resolve("keys/rotation.properties")));
+        assertFalse(Files.exists(dir.resolve("rotation.properties")));
     }
 
     @Test
@@ -118,6 +119,38 @@ class SecretRotatorTest
         complete();
 
         assertEquals(List.of(gateways, "cluster.key"), keys().sealing);
+    }
+
+    @Test
+    void shouldKeepItsStateOutOfTheKeysThatAreCopiedToAnotherSite() throws IOException
+    {
+        rotator.begin(List.of("cashier"), true, false);
+
+        assertFalse(Files.exists(dir.resolve("keys/rotation.properties")));
+        assertEquals("rw-------",
+            PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve("rotation.properties"))));
+    }
+
+    @Test
+    void shouldStopSealingWithALeakedSecretOfTheGateway() throws IOException
+    {
+        final Path file = dir.resolve("keys/api-keys.properties");
+        for (final boolean wasRotated : List.of(false, true))
+        {
+            Files.writeString(file, Files.readString(file).replaceFirst("sealing.keys=.*\n", ""));
+            final String leaked = keys().inUse.get(1);
+            if (wasRotated)
+            {
+                rotator.begin(List.of("gateway"), false, false);
+                complete();
+            }
+
+            assertEquals(List.of("gateway", "sealing"), rotator.begin(List.of("gateway"), false, true));
+            complete();
+
+            assertEquals(1, keys().sealing.indexOf(leaked));
+        }
+        assertEquals(List.of("gateway"), rotator.begin(List.of("gateway"), false, true));
     }
 
     @Test
