@@ -284,7 +284,9 @@ public final class ClusterDirectory
         {
             return new ClusterDescription(Map.of(ClusterDescription.ADOPTED, "true"));
         }
-        final SetUpDefaults named = new SetUpDefaults(release, instance.defaults().kept(), false);
+        // Keys that got their release later have served processes with their own defaults, not with the instance's.
+        final SetUpDefaults named = instance.hasData() || instance.defaults().kept().isEmpty() ?
+            new SetUpDefaults(release, instance.defaults().kept(), false) : SetUpDefaults.ADOPTED.changedTo(release);
         if (release.toString().equals(options.given().getOrDefault(Defaults.KEY, release.toString())))
         {
             options.defaults(named);

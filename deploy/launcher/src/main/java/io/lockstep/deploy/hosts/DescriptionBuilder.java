@@ -26,8 +26,9 @@ import static io.lockstep.deploy.hosts.ClusterDescription.TUNNEL;
 public final class DescriptionBuilder
 {
     private static final int NODE_COUNT = 3;
+    static final String DEFAULT_REPLICATION = "3";
+
     private static final int MAX_REPLICATION = 9;
-    private static final String DEFAULT_REPLICATION = "3";
     private static final int MAX_PORT = 65_535;
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,199})(?:=(.*))?");
     private static final Pattern SETTING = Pattern.compile("([a-z]+)\\.([a-z0-9.]+)=(.*)");

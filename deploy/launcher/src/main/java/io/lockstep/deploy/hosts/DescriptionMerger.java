@@ -17,6 +17,9 @@ import static io.lockstep.deploy.hosts.ClusterDescription.ADDRESS;
 import static io.lockstep.deploy.hosts.ClusterDescription.ADMIT;
 import static io.lockstep.deploy.hosts.ClusterDescription.HOSTS;
 import static io.lockstep.deploy.hosts.ClusterDescription.PACKAGE;
+import static io.lockstep.deploy.hosts.ClusterDescription.REPLICATION;
+import static io.lockstep.deploy.hosts.ClusterDescription.WIREGUARD;
+import static io.lockstep.deploy.hosts.DescriptionBuilder.DEFAULT_REPLICATION;
 import static io.lockstep.deploy.hosts.DescriptionReader.items;
 
 /** Lays the options of {@code cluster init} over a stored description. An omitted key stays. Not thread-safe. */
@@ -69,6 +72,7 @@ final class DescriptionMerger
         if (isWhole)
         {
             values.forEach((key, value) -> reportKept(key, value, out));
+            reportKeptTunnelAndReplication(out);
         }
         return values;
     }
@@ -89,7 +93,7 @@ final class DescriptionMerger
     {
         final String[] parts = removal.split("=", 2);
         final String key = parts[0];
-        if (ClusterDescription.WIREGUARD.equals(removal))
+        if (WIREGUARD.equals(removal))
         {
             values.put(key, "false");
             return;
@@ -148,6 +152,22 @@ final class DescriptionMerger
         }
         items(value).stream().filter((item) -> !items(given.get(key)).contains(item))
             .forEach((item) -> out.accept("kept: " + item + "; to remove it, add: --remove " + key + "=" + item));
+    }
+
+    private void reportKeptTunnelAndReplication(final Consumer<String> out)
+    {
+        final boolean hasTunnel = values.containsKey(WIREGUARD) ? Boolean.parseBoolean(values.get(WIREGUARD)) :
+            !new ClusterDescription(values).tunnels().isEmpty();
+        if (hasTunnel && !given.containsKey(WIREGUARD))
+        {
+            out.accept("kept: wireguard; to remove it, add: --remove wireguard");
+        }
+        final String replication = values.getOrDefault(REPLICATION, DEFAULT_REPLICATION);
+        if (!given.containsKey(REPLICATION) && !DEFAULT_REPLICATION.equals(replication))
+        {
+            out.accept(
+                "kept: replication=" + replication + "; for the default, add: --replication " + DEFAULT_REPLICATION);
+        }
     }
 
     private static boolean isOptional(final String key)

@@ -163,7 +163,8 @@ final class DescriptionReader
 
     private void addTunnel(final String address)
     {
-        if (!WireGuard.isTunnelAddress(address) || Collections.frequency(values.values(), address) > 1)
+        if (!WireGuard.isTunnelAddress(address) ||
+            Collections.frequency(new ClusterDescription(values).tunnels().values(), address) > 1)
         {
             throw new UsageFailure("must be an address of its own in " + WireGuard.NETWORK + "0/24, not " + address);
         }

@@ -27,7 +27,8 @@ public final class DefaultsChanger
         {
             return instance.exists() ? instance.defaults() : SetUpDefaults.IMPLIED;
         }
-        return instance.exists() && instance.hasData() ? instance.defaults().changedTo(named) : SetUpDefaults.of(named);
+        // Keys without data may belong to an exchange that runs elsewhere.
+        return instance.exists() ? instance.defaults().changedTo(named) : SetUpDefaults.of(named);
     }
 
     /** @throws CommandFailure if a value would change, because a process reads it only at its start. */

@@ -1,12 +1,14 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Credentials;
+import io.lockstep.deploy.instance.DefaultsChanger;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.settings.Defaults;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,6 +137,53 @@ class ClusterDirectoryTest
         new Credentials().createForProduction(instance, Defaults.V0_8);
 
         assertEquals("0.8", bundle(dir, full(), "g1").properties(Role.GATEWAY.settingsFile()).get("defaults"));
+    }
+
+    @Test
+    void shouldKeepTheExecutionIdsOfAdoptedKeysThatGotTheirDefaultsLater()
+    {
+        final Instance instance = new Instance(dir);
+        instance.save(InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.DURABLE),
+            SetUpDefaults.IMPLIED);
+        new Credentials().createForProduction(instance, Defaults.IMPLIED);
+        new DefaultsChanger(instance, Defaults.V0_8).apply((line) -> {});
+
+        final Map<String, String> settings = bundle(dir, full(), "g1").properties(Role.GATEWAY.settingsFile());
+
+        assertNull(settings.get("defaults"));
+        assertNull(settings.get("execution.ids"));
+        assertEquals("reject", settings.get("fix.contradictions"));
+    }
+
+    @Test
+    void shouldRejectATunnelAddressOnlyIfAnotherTunnelHasIt()
+    {
+        final Map<String, String> values = new TreeMap<>(directory(dir).init(full().wireGuard(true)).values());
+        values.put("admit.monitor", values.get("tunnel.n0"));
+        DescriptionReader.check(dir, values);
+
+        values.put("tunnel.n1", values.get("tunnel.n0"));
+        final String message = assertThrows(UsageFailure.class, () -> DescriptionReader.check(dir, values))
+            .getMessage();
+        assertTrue(message.contains("an address of its own"), message);
+    }
+
+    @Test
+    void shouldSayThatAnOmittedTunnelAndReplicationStay()
+    {
+        directory(dir).init(full().wireGuard(true).stores(null, null, 1));
+        final DescriptionBuilder options = new DescriptionBuilder().stores("kafka:9092", "scylla:9042", null)
+            .hosts(Role.NODE, List.of("n0=192.0.2.10", "n1=192.0.2.11", "n2=192.0.2.12"))
+            .hosts(Role.GATEWAY, List.of("g1=192.0.2.20")).hosts(Role.BRIDGE, List.of("b=192.0.2.30"));
+        final List<String> lines = new ArrayList<>();
+
+        new ClusterDirectory(dir, lines::add).change(options, List.of());
+        assertTrue(lines.containsAll(List.of("kept: wireguard; to remove it, add: --remove wireguard",
+            "kept: replication=1; for the default, add: --replication 3")), lines.toString());
+
+        lines.clear();
+        new ClusterDirectory(dir, lines::add).change(options.stores(null, null, 1), List.of("wireguard"));
+        assertFalse(lines.toString().matches(".*kept: (wireguard|replication).*"), lines.toString());
     }
 
     @Test
