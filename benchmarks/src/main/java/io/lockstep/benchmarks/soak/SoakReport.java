@@ -31,6 +31,8 @@ public final class SoakReport implements Callable<Integer>
     private static final List<String> ESSENTIAL = List.of("Orders and trades", "Cluster round trip",
         "Store lag in events", "Memory", "Heap in use", "Directory size");
 
+    /** It tells how the exchange was set up, not how the run went, so it is only listed. */
+    private static final String SET_UP_ALERT = "LockstepUnsafeDefault";
     private static final double MEGABYTE = 1 << 20;
 
     /**
@@ -72,7 +74,8 @@ public final class SoakReport implements Callable<Integer>
     private Path out;
 
     @Option(names = "--steady",
-        description = "The run had no fill phase: any alert fails the report, and growth is only listed.")
+        description = "The run had no fill phase: any alert but " + SET_UP_ALERT + " fails the report, and growth " +
+            "is only listed.")
     private boolean isSteady;
 
     private final PrintStream print;
@@ -132,7 +135,7 @@ public final class SoakReport implements Callable<Integer>
             fired.put(series.labels().get("severity") + " " + series.labels().get("alertname"), String.format(
                 Locale.ROOT, "for %.0f min, from minute %.0f to %.0f",
                 points.length * minutesAPoint, points[0] * minutesAPoint, last * minutesAPoint));
-            isCalm &= !isSteady &&
+            isCalm &= SET_UP_ALERT.equals(series.labels().get("alertname")) || !isSteady &&
                 (!"critical".equals(series.labels().get("severity")) || MetricGrowth.isEarly(last, series.values()));
         }
         fired.forEach((alert, when) -> print.println("alert: " + alert + " " + when));

@@ -34,6 +34,7 @@ class SoakReportTest
     @TempDir
     private Path folder;
     private HttpServer prometheus;
+    private volatile String alert = "Some";
     /** Value by the part of the run that has gone, for expressions that contain the key. */
     private final Map<String, DoubleUnaryOperator> answers = new HashMap<>();
 
@@ -79,8 +80,8 @@ class SoakReportTest
         {
             if (query.get("query").contains(key))
             {
-                series.append("{\"metric\":{\"instance\":\"<b>\",\"alertname\":\"Some\",\"severity\":\"critical\"},")
-                    .append("\"values\":[");
+                series.append("{\"metric\":{\"instance\":\"<b>\",\"alertname\":\"").append(alert)
+                    .append("\",\"severity\":\"critical\"},\"values\":[");
                 for (long at = from; at <= to; at += step)
                 {
                     series.append(at == from ? "" : ",").append(String.format(
@@ -149,6 +150,16 @@ class SoakReportTest
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertEquals(0, report(out), out::toString);
         assertTrue(out.toString().contains("alert: critical Some for 12 min, from minute 13 to 24"), out::toString);
+    }
+
+    @Test
+    void shouldOnlyTellOfAnUnsafeDefault()
+    {
+        alert = "LockstepUnsafeDefault";
+        answers.put("ALERTS{", (part) -> 1);
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        assertEquals(0, report(out, "--steady"), out::toString);
+        assertTrue(out.toString().contains(alert), out::toString);
     }
 
     @Test

@@ -38,7 +38,8 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
     private Profile profile;
 
     @Option(names = "--steady",
-        description = "Skip the fill phase. Any alert then fails the run, and resource growth is only reported.")
+        description = "Skip the fill phase. Any alert but LockstepUnsafeDefault then fails the run, and resource " +
+            "growth is only reported.")
     private boolean isSteady;
 
     @Option(names = "--report", paramLabel = "DIR",
