@@ -377,12 +377,6 @@ public final class Instance
         }
     }
 
-    /** The lines that give a kind of process, such as {@link #GATEWAY}, its {@link #defaults}. */
-    public String defaultSettings(final String kind)
-    {
-        return lines(defaults().settingsOf(kind));
-    }
-
     private static String lines(final Map<String, String> settings)
     {
         return settings.entrySet().stream().map((entry) -> entry + "\n").sorted().collect(Collectors.joining());

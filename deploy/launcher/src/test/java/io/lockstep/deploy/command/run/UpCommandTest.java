@@ -185,8 +185,12 @@ class UpCommandTest
 
     private String defaultSettings()
     {
-        final Instance instance = new Instance(dir);
-        return instance.defaultSettings(Instance.GATEWAY) + instance.defaultSettings(Instance.STANDBY);
+        final StringBuilder lines = new StringBuilder();
+        for (final String kind : List.of(Instance.GATEWAY, Instance.STANDBY))
+        {
+            new Instance(dir).defaults().settingsOf(kind).entrySet().forEach((entry) -> lines.append(entry + "\n"));
+        }
+        return lines.toString();
     }
 
     @Test
