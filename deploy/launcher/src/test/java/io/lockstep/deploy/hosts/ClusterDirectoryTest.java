@@ -148,7 +148,8 @@ class ClusterDirectoryTest
         new Credentials().createForProduction(instance, Defaults.IMPLIED);
         new DefaultsChanger(instance, Defaults.V0_8).apply((line) -> {});
 
-        final Map<String, String> settings = bundle(dir, full(), "g1").properties(Role.GATEWAY.settingsFile());
+        final Map<String, String> settings =
+            bundle(dir, full().fix(true), "g1").properties(Role.GATEWAY.settingsFile());
 
         assertNull(settings.get("defaults"));
         assertNull(settings.get("execution.ids"));
