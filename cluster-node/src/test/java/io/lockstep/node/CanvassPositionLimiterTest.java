@@ -50,6 +50,13 @@ class CanvassPositionLimiterTest
         });
     }
 
+    /** A leader is ready a moment before its service applies the first entry of its term. */
+    private static long awaitTermAfter(final ExchangeNode leader, final long termId)
+    {
+        Await.until("the service has the new term", () -> leader.status().leadershipTermId() > termId);
+        return leader.status().leadershipTermId();
+    }
+
     @Test
     void shouldNotCountWhatAFormerLeaderAloneHas()
     {
@@ -62,9 +69,10 @@ class CanvassPositionLimiterTest
                 cluster.start(i);
             }
             final int former = cluster.awaitReady();
+            final long formerTerm = awaitTermAfter(cluster.node(former), -1);
             cluster.kill(former);
             final ExchangeNode leader = cluster.node(cluster.awaitReady());
-            final long term = leader.status().leadershipTermId();
+            final long term = awaitTermAfter(leader, formerTerm);
             try (Publication publication = aeron.addPublication(
                 "aeron:udp?term-length=64k|endpoint=" + leader.configuration().self().consensusEndpoint(),
                 ConsensusModule.Configuration.consensusStreamId()))

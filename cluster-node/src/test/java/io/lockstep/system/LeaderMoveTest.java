@@ -53,6 +53,7 @@ class LeaderMoveTest
             {
                 final int leader = cluster.awaitReady();
                 final ExchangeNode old = cluster.node(leader);
+                trading.limit(1001, Side.SELL, 5_000_000, 10_000, "inTerm" + asked);
                 final long termId = old.status().leadershipTermId();
                 for (int from = 0; from <= NODES; from++)
                 {
