@@ -1,5 +1,6 @@
 package io.lockstep.deploy;
 
+import io.lockstep.deploy.hosts.TestClusters;
 import io.lockstep.deploy.instance.DirectoryTree;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -84,7 +85,8 @@ class ClusterCommandsTest
     @Test
     void shouldKeepWhatARepeatedRunOmits() throws IOException
     {
-        run(0, VALID + TLS + " --fix --wireguard --replication 2 --feed f=192.0.2.40 --monitor 192.0.2.7");
+        run(0, VALID + TLS + " --defaults 0.8 --fix --wireguard --replication 2 --feed f=192.0.2.40 " +
+            "--monitor 192.0.2.7");
         final String before = description();
 
         final String output = run(0, VALID + "--client 192.0.2.8");
@@ -92,6 +94,43 @@ class ClusterCommandsTest
         assertEquals(before, description().replace("admit.client=192.0.2.8\n", ""));
         assertTrue(output.contains("admit.client: (none) -> 192.0.2.8\n"), output);
         assertTrue(output.contains("--remove set.gateway.http.tls.key.file"), output);
+    }
+
+    /** Release 0.7.0 removes each of these. What protects data or traffic now stays. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "--operator 192.0.2.7 | false",
+        "--client 192.0.2.7 | false",
+        "--sbe-client 192.0.2.7 | false",
+        "--consumer 192.0.2.7 | false",
+        "--monitor 192.0.2.7 | false",
+        "--spare-udp 50000 | false",
+        "--gateway g=192.0.2.20 | false",
+        "--bridge b=192.0.2.30 | false",
+        "--feed f=192.0.2.40 | false",
+        "--standby s=192.0.2.50 | false",
+        "--fix | false",
+        "--fix --set gateway.fix.order.entry.port=9100 | false",
+        "--replication 1 | false",
+        "--package DIR/lockstep.deb | false",
+        "--wireguard | true",
+        TLS + " | true",
+        "--set bridge.events.archive.dir=/mnt/events | true"})
+    void shouldWithdrawWhatAScriptOfTheLastReleaseOmits(final String option, final boolean stays) throws IOException
+    {
+        Files.createFile(Files.createDirectories(dir.resolve("x/keys")).resolve("fix-certificate.pem"));
+        TestClusters.deb(dir);
+        run(0, VALID);
+        final String without = description();
+        run(0, VALID + option);
+        final String with = description();
+
+        run(0, AGAIN + "--cql scylla:9042");
+        assertEquals(with, description());
+
+        final String output = run(0, VALID);
+        assertEquals(stays ? with : without, description());
+        assertTrue(output.contains(stays ? "kept: " : " -> "), output);
     }
 
     @ParameterizedTest
@@ -106,7 +145,7 @@ class ClusterCommandsTest
         "--fix=false | fix: true -> (none)",
         "--set gateway.http.port=81 | set.gateway.http.port: 80 -> 81",
         "--remove set.gateway.http.port | set.gateway.http.port: 80 -> (none)",
-        "WHOLE --client 192.0.2.8 | admit.client: 192.0.2.7,192.0.2.8 -> 192.0.2.8"})
+        "WHOLE --fix --client 192.0.2.8 | admit.client: 192.0.2.7,192.0.2.8 -> 192.0.2.8"})
     void shouldChangeAndShowOnlyTheKeyThatIsGiven(final String options, final String change) throws IOException
     {
         // Generating a certificate takes a second.

@@ -22,12 +22,19 @@ import static io.lockstep.deploy.hosts.ClusterDescription.WIREGUARD;
 import static io.lockstep.deploy.hosts.DescriptionBuilder.DEFAULT_REPLICATION;
 import static io.lockstep.deploy.hosts.DescriptionReader.items;
 
-/** Lays the options of {@code cluster init} over a stored description. An omitted key stays. Not thread-safe. */
+/**
+ * Lays the options of {@code cluster init} over a stored description. An omitted key stays, unless the run has the form
+ * and the defaults of 0.7.0, whose scripts withdraw by omission. Not thread-safe.
+ */
 final class DescriptionMerger
 {
     private static final String NODES = HOSTS + Role.NODE.word();
     private static final List<String> FIRST_RUN_KEYS = List.of(NODES, HOSTS + Role.GATEWAY.word(),
         HOSTS + Role.BRIDGE.word(), ClusterDescription.KAFKA, ClusterDescription.CQL);
+    /** Settings and the tunnel are not among these, because their loss would expose traffic or delete events. */
+    private static final List<String> WITHDRAWN_BY_OMISSION =
+        List.of(HOSTS, ADMIT, ClusterDescription.SPARED_UDP, ClusterDescription.FIX, PACKAGE);
+    private static final String FIX_SETTINGS = ClusterDescription.SET + Role.GATEWAY.word() + ".fix.";
 
     private final SortedMap<String, String> values;
     private final Map<String, String> given;
@@ -58,6 +65,10 @@ final class DescriptionMerger
     {
         final boolean isOtherSite = isWhole && Collections.disjoint(nodesIn(values), nodesIn(given));
         removals.forEach(this::remove);
+        if (isWhole && !hasExplicitRemovals())
+        {
+            withdrawOmitted();
+        }
         if (isOtherSite)
         {
             // The description is a copy, and its hosts keep serving the first site.
@@ -75,6 +86,24 @@ final class DescriptionMerger
             reportKeptTunnelAndReplication(out);
         }
         return values;
+    }
+
+    private boolean hasExplicitRemovals()
+    {
+        final Defaults defaults = Defaults.RULE.parse(
+            given.getOrDefault(Defaults.KEY, values.getOrDefault(Defaults.KEY, Defaults.IMPLIED.toString())));
+        return null != defaults && defaults.compareTo(Defaults.V0_8) >= 0;
+    }
+
+    private void withdrawOmitted()
+    {
+        if (values.containsKey(ClusterDescription.FIX) && !given.containsKey(ClusterDescription.FIX))
+        {
+            // A port of FIX is rejected without --fix.
+            values.keySet().removeIf((key) -> key.startsWith(FIX_SETTINGS) && key.endsWith(".port"));
+        }
+        values.keySet().removeIf((key) -> WITHDRAWN_BY_OMISSION.stream().anyMatch(key::startsWith));
+        values.put(REPLICATION, DEFAULT_REPLICATION);
     }
 
     private static List<String> nodesIn(final Map<String, String> description)
@@ -129,14 +158,10 @@ final class DescriptionMerger
         }
     }
 
-    /** A script for 0.7.0 withdraws a network or a host by giving the whole cluster with a shorter list. */
-    private boolean isExtended(final String key)
+    private static boolean isExtended(final String key)
     {
-        final boolean isList = key.startsWith(ADMIT) || ClusterDescription.SPARED_UDP.equals(key) ||
+        return key.startsWith(ADMIT) || ClusterDescription.SPARED_UDP.equals(key) ||
             key.startsWith(HOSTS) && !NODES.equals(key) && !(HOSTS + Role.STANDBY.word()).equals(key);
-        final Defaults defaults = Defaults.RULE.parse(
-            given.getOrDefault(Defaults.KEY, values.getOrDefault(Defaults.KEY, Defaults.IMPLIED.toString())));
-        return isList && (!isWhole || null != defaults && defaults.compareTo(Defaults.V0_8) >= 0);
     }
 
     private void reportKept(final String key, final String value, final Consumer<String> out)

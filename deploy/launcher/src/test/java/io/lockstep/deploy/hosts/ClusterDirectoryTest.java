@@ -172,7 +172,7 @@ class ClusterDirectoryTest
     @Test
     void shouldSayThatAnOmittedTunnelAndReplicationStay()
     {
-        directory(dir).init(full().wireGuard(true).stores(null, null, 1));
+        directory(dir).init(full().defaults(Defaults.V0_8).wireGuard(true).stores(null, null, 1));
         final DescriptionBuilder options = new DescriptionBuilder().stores("kafka:9092", "scylla:9042", null)
             .hosts(Role.NODE, List.of("n0=192.0.2.10", "n1=192.0.2.11", "n2=192.0.2.12"))
             .hosts(Role.GATEWAY, List.of("g1=192.0.2.20")).hosts(Role.BRIDGE, List.of("b=192.0.2.30"));

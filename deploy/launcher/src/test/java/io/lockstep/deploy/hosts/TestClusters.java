@@ -11,7 +11,7 @@ import java.util.zip.GZIPOutputStream;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Descriptions for tests. No test sends anything to their addresses. */
-final class TestClusters
+public final class TestClusters
 {
     private TestClusters()
     {
@@ -34,7 +34,7 @@ final class TestClusters
     }
 
     /** Writes an archive with the members of a Debian package. */
-    static Path deb(final Path dir) throws IOException
+    public static Path deb(final Path dir) throws IOException
     {
         final StringBuilder archive = new StringBuilder("!<arch>\n");
         for (final String member : List.of("debian-binary", "control.tar.gz", "data.tar.gz"))

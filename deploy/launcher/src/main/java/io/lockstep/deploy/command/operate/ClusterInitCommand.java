@@ -25,7 +25,8 @@ import java.util.Optional;
     abbreviateSynopsis = true,
     description = "Describe a cluster, and write one bundle for each host. The first run needs --node, " +
         "--gateway, --bridge, --kafka and --cql. A later run takes only the options that change, keeps all others, " +
-        "and shows each changed key. A host may have several roles.")
+        "and shows each changed key. Below --defaults 0.8, a run with all five withdraws the hosts and networks that " +
+        "it omits. A host may have several roles.")
 final class ClusterInitCommand extends BaseCommand implements Runnable
 {
     private static final String HOST = "NAME[=IP]";
