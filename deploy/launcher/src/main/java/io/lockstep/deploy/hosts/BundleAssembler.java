@@ -63,7 +63,7 @@ final class BundleAssembler
 
     String tunnelOf(final String peer)
     {
-        return new WireGuard(cluster, keys.resolve("wireguard")).configuration(peer);
+        return new WireGuard(cluster, keys).configuration(peer);
     }
 
     /** Writes the certificates that FIX clients must trust, if the bundles so far needed generated ones. */

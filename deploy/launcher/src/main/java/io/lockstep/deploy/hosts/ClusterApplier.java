@@ -80,6 +80,10 @@ public final class ClusterApplier
         {
             round = rotator.round();
             round.map(SecretRotator.Round::title).ifPresent(out);
+            if (Mode.APPLY == mode)
+            {
+                new TunnelRotator(wanted, rotator, hosts, watcher, out).run();
+            }
             applyOnce(deb, release, mode);
         }
         while (Mode.APPLY == mode && round.isPresent() && rotator.advance());

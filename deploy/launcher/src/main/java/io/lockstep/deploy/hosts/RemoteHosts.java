@@ -30,6 +30,13 @@ interface RemoteHosts
     /** Copies a bundle to its host, runs it, and deletes the copy. */
     void run(String host, Path bundle, boolean isHeld);
 
+    /**
+     * Gives the running tunnel another configuration, and restarts no process.
+     *
+     * @param awaited a peer with which a handshake must succeed afterwards, or null.
+     */
+    void reloadTunnel(String host, String configuration, WireGuard.Peer awaited);
+
     /** Runs {@link LeaderHandover#COMMAND}, and returns its output, also if it fails. */
     String moveLeader(String host);
 }

@@ -6,6 +6,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.restore.DurableFiles;
 import java.io.File;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,21 +31,25 @@ public final class SecretRotator
 {
     /** Stands for the key with which the gateways seal the API keys. */
     private static final String SEALING = "sealing";
+    private static final String WIREGUARD = ClusterDescription.WIREGUARD;
     private static final String GATEWAY = Role.GATEWAY.word();
     private static final List<String> OWN = List.of("node", GATEWAY, "bridge", "feed", "standby", "admin", "cashier");
     /** The entry of the sealing keys that stands for the gateway's secret. */
     private static final String DERIVED_SEALING_KEY = "cluster.key";
     private static final Pattern NEWER_FIELD = Pattern.compile("(?im)^\\s*principal\\.\\S+\\.(overlap|retired)\\b");
     private static final int SECRET_BYTES = 32;
+    private static final long IMPORT_WAIT_MS = 60_000;
 
     private static final String ROUND = "round";
     private static final String KEEPS_OLD = "keep.old";
     private static final String ENDS_SBE_KEYS = "end.sbe.keys";
     private static final String OLD = "old.";
     private static final String NEW = "new.";
+    private static final String TUNNEL = "tunnel.";
 
     private final Instance instance;
     private final Path stateFile;
+    private final long importWaitMs;
 
     /** What the hosts do in a round. */
     enum Round
@@ -65,20 +71,37 @@ public final class SecretRotator
         }
     }
 
+    /**
+     * What to replace.
+     *
+     * @param names principals, {@code sealing}, {@code api-admin}, {@code api-cashier} or {@code wireguard}; empty for
+     *     all that the cluster has generated for itself.
+     * @param keepsOld whether the last round waits for {@link #finish}.
+     * @param endsSbeKeys whether the SBE keys that earlier secrets of the gateway have issued end too.
+     * @param url of the first gateway; null for its address in the description.
+     */
+    public record Request(List<String> names, boolean keepsOld, boolean endsSbeKeys, URI url)
+    {
+    }
+
     public SecretRotator(final Path dir)
     {
+        this(dir, IMPORT_WAIT_MS);
+    }
+
+    SecretRotator(final Path dir, final long importWaitMs)
+    {
+        this.importWaitMs = importWaitMs;
         instance = new Instance(dir);
         // The keys are copied to a prepared site, which would go on writing this round over later ones.
         stateFile = instance.dir().resolve("rotation.properties");
     }
 
     /**
-     * @param names principals, or {@code sealing}; empty for all that the cluster has generated for itself.
-     * @param keepsOld whether the last round waits for {@link #finish}.
-     * @param endsSbeKeys whether the SBE keys that earlier secrets of the gateway have issued end too.
+     * @param out gets a line for each secret that a request for all leaves out.
      * @return the names.
      */
-    public List<String> begin(final List<String> names, final boolean keepsOld, final boolean endsSbeKeys)
+    public List<String> begin(final Request request, final Consumer<String> out)
     {
         if (!Files.exists(instance.dir().resolve(ClusterDescription.FILE)))
         {
@@ -90,33 +113,108 @@ public final class SecretRotator
             throw new CommandFailure("a rotation is under way; complete it with " + instance.command("cluster apply") +
                 (state().containsKey(KEEPS_OLD) ? ", after lockstep cluster rotate --finish" : ""));
         }
-        ClusterDescription.in(instance.dir()).flatMap(ClusterDescription::debianPackage).map(DebCheck::requireComplete)
+        final ClusterDescription cluster = ClusterDescription.in(instance.dir()).orElseThrow();
+        cluster.debianPackage().map(DebCheck::requireComplete)
             .filter((release) -> release.isBefore(Release.FIRST_GUARDED)).ifPresent((release) ->
             {
                 throw new CommandFailure("release " + release.version() + " takes one secret for each principal, so " +
                     "upgrade the cluster first");
             });
         final Map<String, String> principals = HostFiles.properties(instance.principalsFile());
-        final List<String> chosen = new ArrayList<>(!names.isEmpty() ? names : Stream.concat(
-            OWN.stream().filter((id) -> principals.containsKey(key(id, "secret"))), Stream.of(SEALING)).toList());
-        if (endsSbeKeys && !chosen.contains(GATEWAY))
+        final Map<String, String> state = new TreeMap<>(Map.of(ROUND, Round.ACCEPT.name()));
+        Optional.ofNullable(request.url()).ifPresent((url) -> state.put(StaffKeyRotator.URL, url.toString()));
+        final List<String> chosen = new ArrayList<>(
+            request.names().isEmpty() ? all(cluster, principals, staffKeys(state), out) : request.names());
+        if (request.endsSbeKeys() && !chosen.contains(GATEWAY))
         {
             throw new UsageFailure("--end-sbe-keys: needs a new secret for " + GATEWAY + ", which issues them");
         }
-        if (endsSbeKeys && !chosen.contains(SEALING) && sealsWithAGatewaysSecret(principals))
+        if (request.endsSbeKeys() && !chosen.contains(SEALING) && sealsWithAGatewaysSecret(principals))
         {
             chosen.add(SEALING);
         }
-        final Map<String, String> state = new TreeMap<>(Map.of(ROUND, Round.ACCEPT.name()));
         for (final String name : chosen)
         {
-            state.put(NEW + name, newSecret());
-            state.put(OLD + name, SEALING.equals(name) ? "" : secretOf(name, principals));
+            if (StaffKeyRotator.NAMES.contains(name))
+            {
+                staffKeys(state).begin(name);
+            }
+            else if (WIREGUARD.equals(name))
+            {
+                beginTunnel(cluster, state);
+            }
+            else
+            {
+                state.put(NEW + name, newSecret());
+                state.put(OLD + name, SEALING.equals(name) ? "" : secretOf(name, principals));
+            }
         }
-        state.compute(KEEPS_OLD, (key, none) -> keepsOld ? "true" : null);
-        state.compute(ENDS_SBE_KEYS, (key, none) -> endsSbeKeys ? "true" : null);
+        state.compute(KEEPS_OLD, (key, none) -> request.keepsOld() ? "true" : null);
+        state.compute(ENDS_SBE_KEYS, (key, none) -> request.endsSbeKeys() ? "true" : null);
         save(state);
         return chosen;
+    }
+
+    private static List<String> all(
+        final ClusterDescription cluster, final Map<String, String> principals, final StaffKeyRotator staffKeys,
+        final Consumer<String> out)
+    {
+        final List<String> names =
+            new ArrayList<>(OWN.stream().filter((id) -> principals.containsKey(key(id, "secret"))).toList());
+        names.add(SEALING);
+        for (final String name : StaffKeyRotator.NAMES)
+        {
+            staffKeys.objectionTo(name).ifPresentOrElse(
+                (why) -> out.accept("warning: " + name + " is left out, because " + why), () -> names.add(name));
+        }
+        final List<String> customers = Stream.of(Audience.SBE_CLIENT, Audience.CONSUMER)
+            .flatMap((kind) -> cluster.networks(kind).stream()).filter(cluster.tunnels()::containsKey).toList();
+        if (!customers.isEmpty())
+        {
+            out.accept("warning: " + WIREGUARD + " is left out, because it would cut off " +
+                String.join(", ", customers) + " until they have new files; name it to go ahead");
+        }
+        else if (!cluster.tunnels().isEmpty())
+        {
+            names.add(WIREGUARD);
+        }
+        return names;
+    }
+
+    private static void beginTunnel(final ClusterDescription cluster, final Map<String, String> state)
+    {
+        if (cluster.tunnels().isEmpty())
+        {
+            throw new UsageFailure("NAME: " + WIREGUARD + " needs a cluster with --wireguard");
+        }
+        cluster.tunnels().keySet().forEach((peer) -> state.put(TUNNEL + peer, WireGuard.newKey()));
+    }
+
+    /** The new private keys that are not in force yet, by peer. They wait until a round has reached all hosts. */
+    Map<String, String> tunnelKeys()
+    {
+        final Map<String, String> state = state();
+        final Map<String, String> keys = new TreeMap<>();
+        state.keySet().stream().filter((key) -> key.startsWith(TUNNEL) && Round.USE.name().equals(state.get(ROUND)))
+            .forEach((key) -> keys.put(key.substring(TUNNEL.length()), state.get(key)));
+        return keys;
+    }
+
+    void completeTunnelKey(final String peer)
+    {
+        final Map<String, String> state = state();
+        state.remove(TUNNEL + peer);
+        save(state);
+    }
+
+    WireGuard tunnelOf(final ClusterDescription cluster)
+    {
+        return new WireGuard(cluster, instance.principalsFile().getParent());
+    }
+
+    private StaffKeyRotator staffKeys(final Map<String, String> state)
+    {
+        return new StaffKeyRotator(instance, state, importWaitMs);
     }
 
     private boolean sealsWithAGatewaysSecret(final Map<String, String> principals)
@@ -131,8 +229,8 @@ public final class SecretRotator
     {
         if (!principals.containsKey(key(id, "secret")))
         {
-            throw new UsageFailure(
-                "NAME: must be " + SEALING + " or a principal of " + instance.principalsFile() + ", not " + id);
+            throw new UsageFailure("NAME: must be " + SEALING + ", " + String.join(", ", StaffKeyRotator.NAMES) + ", " +
+                WIREGUARD + " or a principal of " + instance.principalsFile() + ", not " + id);
         }
         if (principals.containsKey(key(id, "overlap")))
         {
@@ -163,6 +261,7 @@ public final class SecretRotator
     {
         final Map<String, String> state = state();
         final Round round = round().orElse(Round.RETIRE);
+        staffKeys(state).requireInForce(round);
         if (Round.RETIRE == round)
         {
             DirectoryTree.delete(stateFile);
@@ -186,6 +285,7 @@ public final class SecretRotator
             state.keySet().stream().filter((key) -> key.startsWith(NEW)).map((key) -> key.substring(NEW.length()))
                 .filter((name) -> !SEALING.equals(name)).forEach((id) -> writePrincipal(id, round, state));
             writeSealingKeys(round, state);
+            staffKeys(state).writeKeys(round);
         });
     }
 

@@ -1,12 +1,15 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.util.UncheckedIo;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -50,6 +53,25 @@ final class SshHosts implements RemoteHosts
         trap "exit 1" HUP INT TERM PIPE
         cat > $bundle
         flock -o /run/lockstep-apply.lock sh $bundle %s < /dev/null
+        """;
+    /** The keys come through standard input, because every user of a host can read a command line. */
+    private static final String RELOAD_TUNNEL = """
+        umask 077
+        cat > %1$s.new
+        [ "$(sha256sum < %1$s.new | cut -c 1-64)" = %2$s ]
+        sync %1$s.new
+        mv %1$s.new %1$s
+        systemctl reload %3$s
+        """;
+    /** Any datagram starts a handshake. WireGuard repeats a lost one after five seconds. */
+    private static final String AWAIT_HANDSHAKE = """
+        for attempt in $(seq 300); do
+            ! wg show %1$s latest-handshakes | grep -F %2$s | grep -q '[[:space:]][1-9]' || exit 0
+            bash -c 'echo > /dev/udp/%3$s/9' 2> /dev/null || true
+            sleep 0.1
+        done
+        echo "no handshake with %3$s"
+        exit 1
         """;
 
     private final List<String> ssh;
@@ -117,6 +139,29 @@ final class SshHosts implements RemoteHosts
         if (0 != exitCode)
         {
             throw new CommandFailure("the bundle of " + host + " failed with exit code " + exitCode);
+        }
+    }
+
+    @Override
+    public void reloadTunnel(final String host, final String configuration, final WireGuard.Peer awaited)
+    {
+        final String script =
+            RELOAD_TUNNEL.formatted(HostFiles.TUNNEL, HostState.sha256(configuration), WireGuard.UNIT) +
+            (null == awaited ? "" :
+            AWAIT_HANDSHAKE.formatted(WireGuard.INTERFACE, awaited.publicKey(), awaited.address()));
+        // Only its owner can read a temporary file.
+        final Path file = UncheckedIo.get(() -> Files.writeString(Files.createTempFile("tunnel", ""), configuration));
+        try
+        {
+            if (0 != execute(command(host, script), file.toFile(), (line) -> out.accept("  " + host + ": " + line)))
+            {
+                throw new CommandFailure("the tunnel of " + host + " has not taken a new key, so a host may be cut " +
+                    "off. Correct the cause, and run this command again");
+            }
+        }
+        finally
+        {
+            DirectoryTree.delete(file);
         }
     }
 

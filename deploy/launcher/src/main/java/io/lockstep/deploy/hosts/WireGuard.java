@@ -2,12 +2,13 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.restore.DurableFiles;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPairGenerator;
-import java.security.interfaces.XECPrivateKey;
+import java.security.SecureRandom;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
@@ -30,17 +31,23 @@ final class WireGuard
 
     private static final int MTU_BYTES = 1_420;
     private static final int MAX_PEERS = 254;
+    private static final int KEY_BYTES = 32;
     private static final String X25519 = "X25519";
     private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
 
     private final ClusterDescription cluster;
     private final Path keys;
 
-    /** @param keys the folder of the private keys. Missing ones are created. */
+    /** Another machine in the tunnel. */
+    record Peer(String publicKey, String address)
+    {
+    }
+
+    /** @param keys the cluster's folder of keys. Missing private keys are created. */
     WireGuard(final ClusterDescription cluster, final Path keys)
     {
         this.cluster = cluster;
-        this.keys = keys;
+        this.keys = keys.resolve("wireguard");
     }
 
     static boolean isTunnelAddress(final String address)
@@ -93,23 +100,38 @@ final class WireGuard
         return text.toString();
     }
 
+    boolean hasKey(final String peer, final String key)
+    {
+        return Files.exists(fileOf(peer)) && privateKey(peer).equals(key);
+    }
+
+    void replaceKey(final String peer, final String key)
+    {
+        DurableFiles.writeSecret(fileOf(peer), (key + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
     private String privateKey(final String peer)
     {
-        final Path file = keys.resolve(peer + ".key");
-        if (!Files.exists(file))
+        if (!Files.exists(fileOf(peer)))
         {
-            try
-            {
-                final XECPrivateKey key =
-                    (XECPrivateKey)KeyPairGenerator.getInstance(X25519).generateKeyPair().getPrivate();
-                SecretFile.create(file, Base64.getEncoder().encodeToString(key.getScalar().orElseThrow()) + "\n");
-            }
-            catch (final GeneralSecurityException ex)
-            {
-                throw new IllegalStateException(ex);
-            }
+            SecretFile.create(fileOf(peer), newKey() + "\n");
         }
-        return HostFiles.read(file).strip();
+        return HostFiles.read(fileOf(peer)).strip();
+    }
+
+    private Path fileOf(final String peer)
+    {
+        return keys.resolve(peer + ".key");
+    }
+
+    /** It is clamped (RFC 7748, section 5) as the kernel stores it, so a reload does not take it for another key. */
+    static String newKey()
+    {
+        final byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        key[0] &= (byte)0xF8;
+        key[KEY_BYTES - 1] = (byte)(key[KEY_BYTES - 1] & 0x7F | 0x40);
+        return Base64.getEncoder().encodeToString(key);
     }
 
     /** A public key is the shared secret with the curve's base point (RFC 7748, section 6.1). */

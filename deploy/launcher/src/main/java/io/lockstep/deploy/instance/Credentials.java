@@ -3,6 +3,7 @@ package io.lockstep.deploy.instance;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
+import io.lockstep.tools.ApiKey;
 import io.lockstep.util.UncheckedIo;
 
 import java.nio.charset.StandardCharsets;
@@ -200,8 +201,9 @@ public final class Credentials
             new StringBuilder("sealing.keys=" + Base64.getEncoder().encodeToString(bytes(SECRET_LENGTH)) + '\n');
         for (final String permission : List.of("ADMIN", "CASHIER"))
         {
-            final String key = hex(API_KEY_LENGTH);
-            final String secret = hex(SECRET_LENGTH);
+            final ApiKey made = newApiKey();
+            final String key = made.name();
+            final String secret = made.secret();
             lines.append("key.").append(key).append(".secret=").append(secret).append('\n');
             lines.append("key.").append(key).append(".account=0\n");
             lines.append("key.").append(key).append(".permissions=").append(permission).append('\n');
@@ -209,6 +211,11 @@ public final class Credentials
             replace(instance.apiKeyFile(permission), key + ":" + secret + "\n");
         }
         SecretFile.create(instance.apiKeysFile(), lines.toString());
+    }
+
+    public ApiKey newApiKey()
+    {
+        return new ApiKey(hex(API_KEY_LENGTH), hex(SECRET_LENGTH));
     }
 
     private static void replace(final Path file, final String text)

@@ -12,7 +12,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static io.lockstep.deploy.hosts.TestClusters.full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,6 +36,8 @@ class ClusterApplierTest
     private final Set<String> down = new HashSet<>();
     private final List<String> actions = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
+    private final Map<String, String> tunnels = new HashMap<>();
+    private Consumer<String> beforeReload = (host) -> {};
     private String leader = "n0";
     private String release = "0.8.0";
     private long featureLevel = 8;
@@ -71,12 +77,25 @@ class ClusterApplierTest
             final Bundle bundle = Bundle.read(file);
             actions.add(isHeld ? host + ":held" : host);
             installed.put(host, bundle);
+            Optional.ofNullable(bundle.files().get(HostFiles.TUNNEL)).ifPresent((it) -> tunnels.put(host, it.text()));
             packageSums.put(host, UncheckedIo.get(() -> BundleScript.packageSumIn(file)));
             down.remove(host);
             if (bundle.properties(bundle.roles().get(0).settingsFile()).containsValue("13"))
             {
                 down.add(host);
             }
+        }
+
+        @Override
+        public void reloadTunnel(final String host, final String configuration, final WireGuard.Peer awaited)
+        {
+            beforeReload.accept(host);
+            if (!tunnels.put(host, configuration).contains(HostFiles.parse(configuration).get("PrivateKey")))
+            {
+                actions.add("key:" + host);
+            }
+            final Set<String> cutOff = cutOff();
+            assertTrue(cutOff.size() <= 1 && !cutOff.contains(leader), cutOff.toString());
         }
 
         @Override
@@ -171,7 +190,7 @@ class ClusterApplierTest
     @Test
     void shouldCarryOutEachRoundOfARotationOnlyAfterAllHostsHaveTheLast()
     {
-        new SecretRotator(dir).begin(List.of("bridge"), false, false);
+        rotate("bridge");
         down.add("n2");
         assertRefused("the node on n2 (down)", null);
         down.clear();
@@ -185,12 +204,93 @@ class ClusterApplierTest
     void shouldGiveNoSecondSecretToAReleaseThatRejectsIt() throws IOException
     {
         release = "0.7.0";
-        new SecretRotator(dir).begin(List.of("bridge"), false, false);
+        rotate("bridge");
 
         assertRefused("n0 has release 0.7.0", null);
 
         assertEquals(List.of(), actions);
         assertTrue(apply(TestClusters.deb(dir, "0.8.0"), Mode.APPLY).startsWith("n1 n2 move n0"));
+    }
+
+    @Test
+    void shouldCutOffOnlyOneHostAtATimeAndNeverTheLeaderForANewKeyOfWireGuard()
+    {
+        final Map<String, String> before = installTunnel();
+        rotate("wireguard");
+
+        final String done = apply(null, Mode.APPLY);
+
+        assertTrue(done.startsWith("key:b key:f key:g1 key:g2 key:n1 key:n2 key:s move key:n0 "), done);
+        assertEquals(Set.of(), cutOff());
+        before.forEach((peer, key) -> assertNotEquals(key, tunnelKeys().get(peer), peer));
+        assertTrue(HostFiles.read(dir.resolve("tunnels/198.51.100.2.conf")).contains(tunnelKeys().get("198.51.100.2")));
+        assertEquals("", apply(null, Mode.APPLY));
+    }
+
+    @Test
+    void shouldReconnectAHostFirstThatAnInterruptedRotationHasCutOff()
+    {
+        installTunnel();
+        rotate("wireguard");
+        beforeReload = (host) ->
+        {
+            if (actions.contains("key:n1"))
+            {
+                throw new CommandFailure(host + " is unreachable");
+            }
+        };
+        assertRefused("n0 is unreachable", null);
+        assertEquals(Set.of("n1"), cutOff());
+        down.add("n1");
+        beforeReload = (host) -> down.clear();
+
+        assertTrue(apply(null, Mode.APPLY).startsWith("key:n2 key:s move key:n0 "));
+
+        assertEquals(Set.of(), cutOff());
+    }
+
+    @Test
+    void shouldChangeNoFurtherKeyOfWireGuardOnceANodeIsDown()
+    {
+        installTunnel();
+        rotate("wireguard");
+        beforeReload = (host) -> down.addAll(actions.contains("key:f") ? List.of("n2") : List.of());
+
+        assertRefused("the node on n2 (down)", null);
+        assertEquals(List.of("key:b", "key:f"), actions);
+
+        assertRefused("the node on n2 (down)", null);
+        assertEquals(List.of(), actions);
+    }
+
+    /** Returns the private keys. */
+    private Map<String, String> installTunnel()
+    {
+        installed.clear();
+        down.addAll(TestClusters.directory(dir).init(full().wireGuard(true)).hosts());
+        apply(null, Mode.APPLY);
+        return tunnelKeys();
+    }
+
+    private Map<String, String> tunnelKeys()
+    {
+        return ClusterDescription.in(dir).orElseThrow().tunnels().keySet().stream().collect(
+            Collectors.toMap((peer) -> peer, (peer) -> HostFiles.read(dir.resolve("keys/wireguard/" + peer + ".key"))));
+    }
+
+    /** The hosts whose key another host does not know. */
+    private Set<String> cutOff()
+    {
+        return tunnels.keySet().stream().filter((host) ->
+        {
+            final String key = WireGuard.publicKey(HostFiles.parse(tunnels.get(host)).get("PrivateKey"));
+            return tunnels.keySet().stream().anyMatch((peer) -> !peer.equals(host) && !tunnels.get(peer).contains(key));
+        }).collect(Collectors.toSet());
+    }
+
+    private void rotate(final String name)
+    {
+        new SecretRotator(dir).begin(new SecretRotator.Request(List.of(name), false, false, null), lines::add);
     }
 
     private void edit(final String line) throws IOException

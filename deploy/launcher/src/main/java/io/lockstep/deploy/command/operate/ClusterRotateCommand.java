@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,8 @@ final class ClusterRotateCommand extends BaseCommand implements Runnable
     private Path dir;
 
     @Parameters(paramLabel = "NAME",
-        description = "A principal, or sealing for the sealing key. Without any: node, gateway, bridge, feed, " +
-            "standby, admin, cashier and sealing.")
+        description = "A principal; sealing for the sealing key; api-admin or api-cashier for those API keys; or " +
+            "wireguard. Without any: node, gateway, bridge, feed, standby, admin, cashier and the other four.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--keep-old",
@@ -39,10 +40,17 @@ final class ClusterRotateCommand extends BaseCommand implements Runnable
         description = "Also end the SBE keys that earlier secrets of the gateway have issued. Use it after a leak.")
     private boolean endsSbeKeys;
 
+    @Option(names = "--url", paramLabel = "URL",
+        description = "The gateway that lists the API keys, under the name in its certificate. Default: the first " +
+            "gateway's address")
+    private URI url;
+
     @Override
     public void run()
     {
-        require(!isFinish || names.isEmpty() && !keepsOld && !endsSbeKeys, "--finish takes only --dir");
+        require(!isFinish || names.isEmpty() && !keepsOld && !endsSbeKeys && null == url, "--finish takes only --dir");
+        require(null == url || url.toString().matches("https?://[^/]+") && null != url.getHost(),
+            "--url: must be http:// or https://, a host and a port, not " + url);
         final PrintWriter out = out();
         final SecretRotator rotator = new SecretRotator(dir);
         if (isFinish)
@@ -51,8 +59,10 @@ final class ClusterRotateCommand extends BaseCommand implements Runnable
         }
         else
         {
-            out.println("made new secrets for " + String.join(", ", rotator.begin(names, keepsOld, endsSbeKeys)));
-            out.println("Programs outside the cluster, and a prepared site, need the new key files afterwards.");
+            final SecretRotator.Request request = new SecretRotator.Request(names, keepsOld, endsSbeKeys, url);
+            out.println("made new secrets for " + String.join(", ", rotator.begin(request, out::println)));
+            out.println("Programs outside the cluster, and a prepared site, need the new files of keys and tunnels " +
+                "afterwards.");
         }
         out.println("Carry it out with: " + new Instance(dir).command("cluster apply"));
         out.flush();

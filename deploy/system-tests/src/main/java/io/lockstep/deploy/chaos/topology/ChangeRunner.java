@@ -1,5 +1,6 @@
 package io.lockstep.deploy.chaos.topology;
 
+import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.instance.ServerIdentity;
@@ -8,6 +9,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.ClientTls;
 import io.lockstep.util.UncheckedIo;
 
@@ -34,11 +36,13 @@ import javax.net.ssl.SSLSocket;
  */
 public final class ChangeRunner
 {
-    /** The clients' principal. They would otherwise share the gateway's secret, which a rotation ends. */
+    /** Names the clients' principal and API keys. They would otherwise share secrets that a rotation ends. */
     static final String CLIENTS = "clients";
 
     private static final List<String> NODES = Topology.NODES.stream().map(Instance::node).toList();
     private static final List<String> GATEWAYS = List.of(Instance.gateway(1), Instance.gateway(2));
+    private static final List<String> STAFF = List.of("ADMIN", "CASHIER");
+    private static final String ANY_STAFF_ROUTE = "/api/v1/admin/identity";
     private static final String DONE = "hosts are current";
 
     private final InstalledTopology topology;
@@ -93,6 +97,14 @@ public final class ChangeRunner
         UncheckedIo.run(() -> Files.writeString(exchange.principalsFile(),
             "principal.%1$s.roles=GATEWAY,CASHIER,ADMIN\nprincipal.%1$s.secret=%2$s\n".formatted(CLIENTS, secret),
             StandardOpenOption.APPEND));
+        for (final String permission : STAFF)
+        {
+            final ApiKey key = new Credentials().newApiKey();
+            key.write(exchange.apiKeyFile(CLIENTS + "-" + permission));
+            UncheckedIo.run(() -> Files.writeString(exchange.apiKeysFile(),
+                "key.%1$s.secret=%2$s\nkey.%1$s.account=0\nkey.%1$s.permissions=%3$s\n"
+                    .formatted(key.name(), key.secret(), permission), StandardOpenOption.APPEND));
+        }
     }
 
     /** Afterwards no host has an old secret of a principal, but for the gateway's, which has issued SBE keys. */
@@ -101,10 +113,14 @@ public final class ChangeRunner
         final List<String> old = Stream.of("node", "bridge", "feed", "standby", "admin", "cashier")
             .map((id) -> UncheckedIo.properties(exchange.principalsFile()).getProperty("principal." + id + ".secret"))
             .toList();
+        final List<ApiKey> oldKeys = STAFF.stream().map(exchange::apiKeyFile).map(ApiKey::read).toList();
         commands.lockstep("cluster", "rotate", "--dir", exchange.dir().toString());
         final List<String> lines = apply("all secrets");
         require("all three rounds have run", 3 == lines.stream().filter((it) -> it.contains(DONE)).count());
         topology.onEachHost((host) -> host.run("! grep -rlF -e " + String.join(" -e ", old) + " /etc/lockstep"));
+        topology.endpoints().gateways().forEach((gateway) -> oldKeys.forEach((key) ->
+            require("an old API key is unknown at " + gateway.http(),
+                "401 -2015".equals(gateway.client().signed(key, "GET", ANY_STAFF_ROUTE).rejection()))));
         topology.smoke();
         return List.copyOf(topology.statusPages().keySet());
     }

@@ -84,7 +84,8 @@ public record Endpoints(
 
     public ApiKey apiKey(final String permission)
     {
-        return ApiKey.read(keyOwner.apiKeyFile(permission));
+        final Path own = keyOwner.apiKeyFile(ChangeRunner.CLIENTS + "-" + permission);
+        return ApiKey.read(Files.exists(own) ? own : keyOwner.apiKeyFile(permission));
     }
 
     public BlockingClient connect(final String principal)
