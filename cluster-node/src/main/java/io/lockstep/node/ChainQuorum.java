@@ -2,6 +2,7 @@ package io.lockstep.node;
 
 import io.aeron.Aeron;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,8 +13,9 @@ import java.util.Set;
  * Tells whether a majority has this node's chain hash. A leader takes commands only while that holds. Raft proves that
  * the logs are equal, but not that each node has read its own correctly.
  * <p>
- * A node must be confirmed once after it has replayed its log, and anew after any peer differs. So a follower that has
- * run for a second takes over without a delay. One thread reports; any thread may ask.
+ * A node must be confirmed after it has replayed its log, after each catch-up, and after any peer differs. So a
+ * follower that has kept up takes over without a delay. The consensus module's thread reports joins and catch-ups, and
+ * one other thread the comparisons. Any thread may ask.
  */
 final class ChainQuorum
 {
@@ -21,41 +23,47 @@ final class ChainQuorum
     static final String PAGE = "/checkpoints";
     static final int PAGE_SIZE = 8;
 
+    private static final long NOT_JOINED = Long.MAX_VALUE;
+
     private final Map<Integer, Long> matchedPositions = new HashMap<>();
     private final Set<Integer> differing = new HashSet<>();
     private final int nodeCount;
-    /** A peer must match at this position or later. */
-    private long requiredPosition = Long.MAX_VALUE;
-    private volatile boolean isConfirmed;
+    private long doubtedPosition;
+    private volatile long joinedPosition = NOT_JOINED;
+    /** The last position at which a majority matches, if that is not before the last difference. */
+    private volatile long agreedPosition = Aeron.NULL_VALUE;
 
     ChainQuorum(final int nodeCount)
     {
         this.nodeCount = nodeCount;
-        isConfirmed = 1 == nodeCount;
     }
 
     boolean isConfirmed()
     {
-        return isConfirmed;
+        return 1 == nodeCount || agreedPosition >= joinedPosition;
     }
 
     /** Whether the node has joined the cluster, and waits for a majority. */
     boolean isPending()
     {
-        return !isConfirmed && Long.MAX_VALUE != requiredPosition;
+        return NOT_JOINED != joinedPosition && !isConfirmed();
     }
 
-    /** Notes a committed position at which the node is a follower or the leader. The first one counts. */
+    /** Notes the committed position at which a start or a catch-up has ended. */
     void onJoined(final long logPosition)
     {
-        requiredPosition = Long.MAX_VALUE == requiredPosition ? logPosition : requiredPosition;
-        update();
+        joinedPosition = logPosition;
+    }
+
+    void onCatchUp()
+    {
+        joinedPosition = NOT_JOINED;
     }
 
     /** Counts a peer as agreeing that cannot be compared, because its release or its firewall does not allow that. */
     void onIncomparable(final int nodeId)
     {
-        matchedPositions.put(nodeId, Long.MAX_VALUE - 1);
+        matchedPositions.put(nodeId, NOT_JOINED - 1);
         update();
     }
 
@@ -79,9 +87,9 @@ final class ChainQuorum
             differing.remove(nodeId);
         }
         // A peer that goes on differing must not move the position away from the one that agrees.
-        else if (differing.add(nodeId) && Long.MAX_VALUE != requiredPosition)
+        else if (differing.add(nodeId))
         {
-            requiredPosition = Math.max(requiredPosition, position);
+            doubtedPosition = Math.max(doubtedPosition, position);
         }
         update();
         return isEqual;
@@ -89,7 +97,9 @@ final class ChainQuorum
 
     private void update()
     {
-        final long agreeing = 1 + matchedPositions.values().stream().filter((it) -> it >= requiredPosition).count();
-        isConfirmed = 2 * agreeing > nodeCount;
+        // This node and nodeCount / 2 peers are a majority.
+        agreedPosition = matchedPositions.values().stream().filter((it) -> it >= doubtedPosition)
+            .sorted(Comparator.reverseOrder()).skip(Math.max(0, nodeCount / 2 - 1)).findFirst()
+            .orElse((long)Aeron.NULL_VALUE);
     }
 }

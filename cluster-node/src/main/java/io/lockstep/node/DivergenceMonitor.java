@@ -1,6 +1,5 @@
 package io.lockstep.node;
 
-import io.aeron.Aeron;
 import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.status.NodeStatus;
 import io.lockstep.util.StoppableLoop;
@@ -29,6 +28,8 @@ import java.util.stream.Collectors;
 final class DivergenceMonitor extends StoppableLoop
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A catch-up can end the confirmation at any time. */
+    private static final long CONFIRMED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long UNCONFIRMED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final NodeConfiguration configuration;
@@ -46,9 +47,6 @@ final class DivergenceMonitor extends StoppableLoop
     /** The node, as the monitor's thread sees it. */
     interface Listener
     {
-        /** The commit position if the node is a follower or the leader; otherwise -1. */
-        long joinedPosition();
-
         void onPeerPosition(int nodeId, long logPosition);
 
         /** The node must stop. */
@@ -72,6 +70,11 @@ final class DivergenceMonitor extends StoppableLoop
         {
             super.start();
         }
+    }
+
+    ChainQuorum quorum()
+    {
+        return quorum;
     }
 
     /** Whether a majority has this node's chain hash. */
@@ -113,14 +116,8 @@ final class DivergenceMonitor extends StoppableLoop
         long nextPollNs = System.nanoTime();
         while (!isStopped())
         {
-            final long joinedPosition = listener.joinedPosition();
-            if (Aeron.NULL_VALUE != joinedPosition)
-            {
-                quorum.onJoined(joinedPosition);
-            }
-
             final boolean isDue = System.nanoTime() - nextPollNs >= 0;
-            if (isDue || quorum.isPending() && Aeron.NULL_VALUE != joinedPosition && !isReported)
+            if (isDue || quorum.isPending() && !isReported)
             {
                 final Map<Integer, Map<Long, Long>> others = poll(this::readCheckpoints);
                 compareCheckpoints(others);
@@ -136,7 +133,7 @@ final class DivergenceMonitor extends StoppableLoop
                 compare(poll(this::read));
                 nextPollNs = System.nanoTime() + INTERVAL_NS;
             }
-            pause(quorum.isConfirmed() ? nextPollNs - System.nanoTime() : UNCONFIRMED_INTERVAL_NS);
+            pause(quorum.isConfirmed() ? CONFIRMED_INTERVAL_NS : UNCONFIRMED_INTERVAL_NS);
         }
     }
 

@@ -180,6 +180,9 @@ public final class ExchangeNode implements AutoCloseable
     {
         hasChain = service instanceof DeferringService;
         integrity.start(consensusModule, contexts.consensusTasks(), eventDisk, clock);
+        final ConsensusModule.Context context = consensusModule.context();
+        contexts.consensusTasks().runAfterEachCycle(new CatchUpTracker(
+            context.electionStateCounter()::get, context.commitPositionCounter()::get, divergenceMonitor.quorum()));
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
         container = contexts.launchContainer(service);
     }
@@ -319,12 +322,6 @@ public final class ExchangeNode implements AutoCloseable
 
     private final class DivergenceListener implements DivergenceMonitor.Listener
     {
-        @Override
-        public long joinedPosition()
-        {
-            return statusPages.joinedPosition();
-        }
-
         @Override
         public void onPeerPosition(final int nodeId, final long logPosition)
         {

@@ -101,12 +101,6 @@ final class NodeStatusPages implements AutoCloseable
         return counters.isElectionClosed() ? unprovenReason.get() : "election is running";
     }
 
-    /** The commit position if the node is a follower or the leader; otherwise -1. */
-    synchronized long joinedPosition()
-    {
-        return !isClosed && counters.isElectionClosed() ? counters.commitPosition() : Aeron.NULL_VALUE;
-    }
-
     private synchronized String standing()
     {
         if (isClosed || !counters.hasTakenPart())

@@ -26,12 +26,6 @@ class DivergenceMonitorTest
     private final DivergenceMonitor.Listener listener = new DivergenceMonitor.Listener()
     {
         @Override
-        public long joinedPosition()
-        {
-            return 0;
-        }
-
-        @Override
         public void onPeerPosition(final int nodeId, final long logPosition)
         {
             peerPositions.put(nodeId, logPosition);

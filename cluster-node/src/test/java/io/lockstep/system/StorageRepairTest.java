@@ -1,10 +1,14 @@
 package io.lockstep.system;
 
+import io.aeron.Counter;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.aeronpatch.CatalogImage;
+import io.lockstep.aeronpatch.ConsensusInternals;
+import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.aeronpatch.VoteFile;
@@ -41,6 +45,7 @@ import io.lockstep.util.UncheckedIo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -54,6 +59,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
@@ -255,6 +261,82 @@ class StorageRepairTest
             cluster.awaitReady();
             assertSameState(cluster);
         }
+    }
+
+    @Test
+    void shouldTakeNoCommandAfterACatchUpUntilAMajorityHasTheChain() throws Exception
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            cluster.leaderTimeout(STEADY_LEADER);
+            final AtomicInteger faulty = new AtomicInteger(-1);
+            IntStream.range(0, NODES).forEach((id) -> cluster.start(id, (status) ->
+                new ExchangeClusteredService(status, (events) -> droppingEvents(events, () -> id == faulty.get()))));
+            final int former = cluster.awaitReady();
+            final TestTrading trading = setUp(cluster);
+            // It has led, so a majority has confirmed it. Its next comparison never comes.
+            final int leader = moveLeader(cluster, (former + 1) % NODES);
+            final ExchangeNode node = cluster.node(former);
+            field(node, "divergenceMonitor", AutoCloseable.class).close();
+
+            whileInElection(node, () ->
+            {
+                faulty.set(former);
+                deposit(trading, "misread");
+            });
+            final long position = cluster.node(leader).status().logPosition();
+            Await.until("the catch-up", () -> node.isReady() && node.status().logPosition() >= position);
+            faulty.set(-1);
+
+            Files.createFile(cluster.dataDir(leader).resolve("move-leader-to-" + former));
+            Await.until("it leads", () -> Cluster.Role.LEADER == node.role());
+            awaitTicks(node, 2);
+            final long eventSeq = node.status().eventSeq();
+            trading.sendLimit(ACCOUNT, Side.SELL, 5_000_000, 10_000, "held");
+            awaitTicks(node, 10);
+            assertEquals(eventSeq, node.status().eventSeq(), "the order waits");
+            assertFalse(node.isReady());
+        }
+    }
+
+    private static int moveLeader(final TestCluster cluster, final int target) throws IOException
+    {
+        Files.createFile(cluster.dataDir(target).resolve("move-leader-to-" + target));
+        Await.until("node " + target + " leads", () -> Cluster.Role.LEADER == cluster.node(target).role());
+        return cluster.awaitReady();
+    }
+
+    /** Holds a running follower in an election, so that it must fetch the action's entries from the leader's disk. */
+    private static void whileInElection(final ExchangeNode follower, final Runnable action) throws Exception
+    {
+        final ConsensusInternals consensus =
+            field(field(follower, "leaderMover", Object.class), "consensus", ConsensusInternals.class);
+        final Counter state = field(follower, "consensusModule", ConsensusModule.class).context()
+            .electionStateCounter();
+        final CompletableFuture<Void> held = new CompletableFuture<>();
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        field(consensus, "executor", ConsensusThreadExecutor.class).runAfterEachCycle(() ->
+        {
+            if (ElectionState.CANVASS.code() == state.get() && held.complete(null))
+            {
+                released.join();
+            }
+        });
+        try
+        {
+            consensus.abandon(consensus.followedLeader(), "a test");
+            Await.until("the election", held::isDone);
+            action.run();
+        }
+        finally
+        {
+            released.complete(null);
+        }
+    }
+
+    private static <T> T field(final Object owner, final String name, final Class<T> type) throws Exception
+    {
+        return type.cast(ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField(name), owner).get());
     }
 
     private static void awaitTicks(final ExchangeNode node, final int count)
