@@ -34,7 +34,7 @@ final class BundleScript
     /** Two builds may have one version, so the checksum says whether this package is installed. */
     private static final String INSTALL = """
         export DEBIAN_FRONTEND=noninteractive PATH="$PATH:/usr/sbin:/sbin"
-        try() { apt-get install -qy -o Dpkg::Options::=--force-confold "$@" < /dev/null; }
+        try() { apt-get install -qy -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confold "$@" < /dev/null; }
         get() { try "$@" || { apt-get update -q && try "$@"; }; }
         sum=%1$s
         if [ ! -x /usr/bin/lockstep ] || [ "$(cat /etc/lockstep/package.sha256 2> /dev/null)" != "$sum" ]; then

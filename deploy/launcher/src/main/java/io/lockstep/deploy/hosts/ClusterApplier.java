@@ -130,6 +130,7 @@ public final class ClusterApplier
         {
             rotator.requireReadableOn(bundle.host(), survey.release());
         }
+        ListenerCertificates.requireUsable(bundle, (path) -> HostState.differs(path, bundle, survey));
         return HostState.of(bundle, deb, survey);
     }
 

@@ -226,7 +226,7 @@ public final class HostJoiner
             List.of(role.settingsFile(), UNITS + role.unit(), "/etc/default/lockstep", HOME + "bin/run"));
         bundle.properties(role.settingsFile()).forEach((key, path) ->
         {
-            if (key.endsWith(".file") && path.startsWith("/etc/"))
+            if (key.endsWith(".file") && path.startsWith("/etc/") && !ListenerCertificates.isReloaded(key))
             {
                 paths.add(path);
             }

@@ -44,7 +44,7 @@ record HostState(
         }
         // The gateway writes to its key file, so only the mark tells whether the bundle's has reached it.
         final List<String> paths = bundle.files().keySet().stream().filter((path) -> !HostFiles.API_KEYS.equals(path))
-            .filter((path) -> !sha256(bundle.files().get(path).text()).equals(survey.sums().get(path))).toList();
+            .filter((path) -> differs(path, bundle, survey)).toList();
         paths.stream().filter((path) -> !HostFiles.DESCRIPTION.equals(path))
             .forEach((path) -> changes.addAll(changesOf(path, bundle, survey)));
         bundle.roles().stream().filter((role) -> !survey.running().contains(role))
@@ -58,6 +58,11 @@ record HostState(
             bundle.host(), stageOf(survey, changes.isEmpty() && paths.isEmpty() && mark.equals(survey.mark())),
             new ClusterDescription(HostFiles.parse(survey.texts().getOrDefault(HostFiles.DESCRIPTION, ""))), changes,
             runsNode, restartsNode, null != deb && deb.release().isBefore(survey.release()), mark);
+    }
+
+    static boolean differs(final String path, final Bundle bundle, final RemoteHosts.Survey survey)
+    {
+        return !sha256(bundle.files().get(path).text()).equals(survey.sums().get(path));
     }
 
     private static Stage stageOf(final RemoteHosts.Survey survey, final boolean isCurrent)

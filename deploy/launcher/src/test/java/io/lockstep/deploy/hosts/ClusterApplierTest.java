@@ -1,12 +1,15 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.hosts.ClusterApplier.Mode;
+import io.lockstep.deploy.instance.ServerIdentity;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -134,6 +137,34 @@ class ClusterApplierTest
         edit("admit.consumer=198.51.100.9");
 
         assertEquals("n1 n2 n0 b g1 g2 f s", apply(null, Mode.APPLY));
+    }
+
+    @Test
+    void shouldChangeNoHostForACertificateThatNoProcessWouldServe() throws IOException, GeneralSecurityException
+    {
+        final String first = ServerIdentity.readOrIssue(dir.resolve("1.p12"), List.of("first")).serverPem();
+        final String second = ServerIdentity.readOrIssue(dir.resolve("2.p12"), List.of("second")).serverPem();
+        final Path chain = Files.writeString(dir.resolve("keys/chain.pem"), first);
+        final Path key = Files.writeString(dir.resolve("keys/key.pem"), first);
+        edit("set.gateway.http.tls.certificate.file=/etc/lockstep/chain.pem");
+        edit("set.gateway.http.tls.key.file=/etc/lockstep/key.pem");
+        apply(null, Mode.APPLY);
+
+        Files.writeString(chain, second);
+        assertCertificateRejected("keys/key.pem: must hold the private key of the certificate for ");
+        Files.writeString(key, second);
+        Files.writeString(chain, second + first.substring(0, 100));
+        assertCertificateRejected("keys/chain.pem: must hold whole certificates in PEM");
+
+        Files.writeString(chain, second);
+        assertEquals("g1 g2", apply(null, Mode.APPLY));
+    }
+
+    private void assertCertificateRejected(final String start)
+    {
+        final String message = assertThrows(UsageFailure.class, () -> apply(null, Mode.APPLY)).getMessage();
+        assertTrue(message.startsWith(start), message);
+        assertEquals(List.of(), actions);
     }
 
     @Test

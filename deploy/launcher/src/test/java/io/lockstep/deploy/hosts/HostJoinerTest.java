@@ -88,6 +88,30 @@ class HostJoinerTest
     }
 
     @Test
+    void shouldRestartForAStoresCertificateButNotForAListeners() throws IOException
+    {
+        bundle(shared());
+        final Path keys = dir.resolve("exchange/keys");
+        final DescriptionBuilder options = shared();
+        for (final String user : List.of("http", "cql"))
+        {
+            Files.writeString(keys.resolve(user + ".pem"), "first");
+            options.set("gateway." + user + ".tls.certificate.file=/etc/lockstep/" + user + ".pem")
+                .set("gateway." + user + ".tls.key.file=/etc/lockstep/" + user + ".pem");
+        }
+        host.join(bundle(options.set("gateway.cql.tls=on")));
+
+        Files.writeString(keys.resolve("http.pem"), "renewed");
+        host.join(bundle(options));
+        assertEquals("renewed", Files.readString(host.at("/etc/lockstep/http.pem")));
+        assertEquals(List.of(), host.actions);
+
+        Files.writeString(keys.resolve("cql.pem"), "renewed");
+        host.join(bundle(options));
+        assertEquals(List.of(GATEWAY), host.actions);
+    }
+
+    @Test
     void shouldRestartAfterARunThatFailedOnceItHadWrittenTheFiles()
     {
         host.join(bundle(shared()));

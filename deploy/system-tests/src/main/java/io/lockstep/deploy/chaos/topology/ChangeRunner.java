@@ -5,6 +5,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.instance.ServerIdentity;
 import io.lockstep.deploy.parts.TextFile;
+import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
@@ -43,6 +44,7 @@ public final class ChangeRunner
     private static final List<String> GATEWAYS = List.of(Instance.gateway(1), Instance.gateway(2));
     private static final List<String> STAFF = List.of("ADMIN", "CASHIER");
     private static final String ANY_STAFF_ROUTE = "/api/v1/admin/identity";
+    private static final long RELOAD_TIMEOUT_MS = 60_000;
     private static final String DONE = "hosts are current";
 
     private final InstalledTopology topology;
@@ -152,24 +154,29 @@ public final class ChangeRunner
         return List.of();
     }
 
+    /** No process restarts. */
     public List<String> renewCertificate()
     {
         final Path issuer = exchange.fixCertificate().resolveSibling("renewed.pem");
         TextFile.write(issuer, installCertificate(1));
         apply("a renewed certificate");
-        for (final Endpoints.Gateway gateway : topology.endpoints().gateways())
+        topology.endpoints().gateways().forEach((gateway) -> require("the gateway serves the new certificate",
+            Await.until(RELOAD_TIMEOUT_MS, () -> serves(gateway.fixOrderEntry(), issuer))));
+        return List.of();
+    }
+
+    private static boolean serves(final InetSocketAddress port, final Path issuer)
+    {
+        try (SSLSocket socket = (SSLSocket)ClientTls.trusting(issuer).getSocketFactory()
+            .createSocket(port.getAddress(), port.getPort()))
         {
-            final InetSocketAddress port = gateway.fixOrderEntry();
-            UncheckedIo.run(() ->
-            {
-                try (SSLSocket socket = (SSLSocket)ClientTls.trusting(issuer).getSocketFactory()
-                    .createSocket(port.getAddress(), port.getPort()))
-                {
-                    socket.startHandshake();
-                }
-            });
+            socket.startHandshake();
+            return true;
         }
-        return GATEWAYS;
+        catch (final IOException ex)
+        {
+            return false;
+        }
     }
 
     /** With a follower down, neither {@code cluster apply} nor a bundle by hand restarts another node. */
