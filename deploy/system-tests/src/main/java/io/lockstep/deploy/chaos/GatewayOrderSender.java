@@ -10,16 +10,17 @@ import io.lockstep.tools.ApiKey;
 import io.lockstep.util.Threads;
 
 import java.net.HttpURLConnection;
+import java.util.List;
 
 /**
- * Sends one small order at a time over HTTP, on its own thread, as a bot would. Its history may be read once it is
- * closed.
+ * Sends one small order at a time over HTTP, on its own thread, as a bot would. After a failure it turns to the next
+ * gateway, as a load balancer would. Its history may be read once it is closed.
  */
 final class GatewayOrderSender implements AutoCloseable
 {
     private final ResponseMeter meter = new ResponseMeter();
     private final Thread thread = Threads.daemon("http-orders", this::run);
-    private final GatewayJsonClient gateway;
+    private final List<GatewayJsonClient> gateways;
     private final CommandHistory history;
     private final ApiKey key;
     private volatile boolean isClosed;
@@ -27,8 +28,8 @@ final class GatewayOrderSender implements AutoCloseable
     GatewayOrderSender(final Endpoints endpoints, final CommandHistory history)
     {
         this.history = history;
-        gateway = endpoints.gateway(1).client();
-        key = Markets.createKey(gateway, endpoints.apiKey("ADMIN"), TrafficGenerator.SELLER, false);
+        gateways = endpoints.gateways().stream().map(Endpoints.Gateway::client).toList();
+        key = Markets.createKey(gateways.get(0), endpoints.apiKey("ADMIN"), TrafficGenerator.SELLER, false);
         thread.start();
     }
 
@@ -40,12 +41,13 @@ final class GatewayOrderSender implements AutoCloseable
 
     private void run()
     {
+        int current = 0;
         while (!isClosed)
         {
             final String id = history.nextId();
             final TrackedCommand command = history.add(TrackedCommand.Kind.SELL, System.nanoTime());
             // The price is above every bid, so the order expires at once.
-            final GatewayJsonClient.Reply reply = gateway.signed(key, "POST", "/api/v3/order",
+            final GatewayJsonClient.Reply reply = gateways.get(current).signed(key, "POST", "/api/v3/order",
                 "symbol", Markets.symbol(TrafficGenerator.INSTRUMENT), "side", "SELL", "type", "LIMIT", "quantity", "1",
                 "timeInForce", "IOC", "price", "" + 2 * TrafficGenerator.PRICE, "newClientOrderId", id);
             if (HttpURLConnection.HTTP_OK == reply.code())
@@ -53,6 +55,10 @@ final class GatewayOrderSender implements AutoCloseable
                 command.onAnswer(
                     TrackedCommand.Answer.APPLIED, Json.number(reply.json().get("orderId")), System.nanoTime());
                 meter.onResponse();
+            }
+            else
+            {
+                current = (current + 1) % gateways.size();
             }
             Await.pause();
         }
