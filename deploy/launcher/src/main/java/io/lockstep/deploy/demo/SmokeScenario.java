@@ -38,6 +38,12 @@ public final class SmokeScenario
         desk = new DemoClient(site.http(), site.key("ADMIN"), site.key("CASHIER"));
     }
 
+    /** Whether the account is one of the two in which the smoke test trades. */
+    public static boolean uses(final long accountId)
+    {
+        return SELLER == accountId || BUYER == accountId;
+    }
+
     public void run()
     {
         checks.step("Every process is ready and serves its metrics", this::processes);

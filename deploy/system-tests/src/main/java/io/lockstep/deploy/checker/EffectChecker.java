@@ -1,5 +1,6 @@
 package io.lockstep.deploy.checker;
 
+import io.lockstep.deploy.demo.SmokeScenario;
 import io.lockstep.sbe.common.BalanceReason;
 import io.lockstep.sbe.common.OrderStatus;
 
@@ -37,7 +38,9 @@ final class EffectChecker
     {
         this.ledger = ledger;
         this.findings = findings;
-        ledger.effects().forEach((effect) -> dossier(effect.action()).effects().add(effect));
+        // An operator's fault may run the smoke test, which checks its own trade.
+        ledger.effects().stream().filter((effect) -> !SmokeScenario.uses(effect.action().accountId()))
+            .forEach((effect) -> dossier(effect.action()).effects().add(effect));
         for (final Attempt attempt : attempts)
         {
             final Request request = attempt.request();
