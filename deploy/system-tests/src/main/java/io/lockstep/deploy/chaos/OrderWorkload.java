@@ -15,6 +15,8 @@ import java.util.Random;
 final class OrderWorkload implements Workload
 {
     private static final int COMMANDS_PER_SECOND = 400;
+    /** With a gateway, the stores and eight hosts share the cores. This rate still resolves a wait to 25 ms. */
+    private static final int COMMANDS_PER_SECOND_WITH_GATEWAY = 40;
 
     private final Topology topology;
     private final Progress progress;
@@ -44,8 +46,8 @@ final class OrderWorkload implements Workload
             TrafficGenerator.createMarket(topology.endpoints());
         }
         histories.clear();
-        traffic = new TrafficGenerator(
-            topology.endpoints(), history("c" + round), new Random(seed), COMMANDS_PER_SECOND, false);
+        traffic = new TrafficGenerator(topology.endpoints(), history("c" + round), new Random(seed),
+            usesGateway ? COMMANDS_PER_SECOND_WITH_GATEWAY : COMMANDS_PER_SECOND, false);
         http = usesGateway ? new GatewayOrderSender(topology.endpoints(), history("h" + round)) : null;
     }
 
