@@ -172,7 +172,7 @@ final class ApiKeyHandler
         {
             return outcome.reject(RejectCode.INVALID_ENUM_VALUE);
         }
-        if (state.site.areKeysLocked)
+        if (state.recovery.phase().areKeysLocked())
         {
             return outcome.reject(RejectCode.EXCHANGE_CLOSED);
         }

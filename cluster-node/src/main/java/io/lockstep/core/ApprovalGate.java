@@ -167,7 +167,7 @@ final class ApprovalGate
             {
                 request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
             }
-            final boolean isOwn = null == issuer || isStrict() && !state.isCorrection(requester);
+            final boolean isOwn = null == issuer || isStrict() && !state.recovery.isCorrection(requester);
             add(isOwn ? requester.personId : Requester.personId(issuer, true));
         }
     }

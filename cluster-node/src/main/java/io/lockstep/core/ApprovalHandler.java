@@ -62,7 +62,8 @@ final class ApprovalHandler
         {
             return outcome.duplicate();
         }
-        if ((isLooser(firstAbove, oldFirst) || isLooser(secondAbove, oldSecond)) && !state.isCorrection(requester))
+        if ((isLooser(firstAbove, oldFirst) || isLooser(secondAbove, oldSecond)) &&
+            !state.recovery.isCorrection(requester))
         {
             return reject(gate.requestRule(kind, assetId, firstAbove, secondAbove), assetId);
         }

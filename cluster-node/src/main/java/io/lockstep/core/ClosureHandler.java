@@ -37,19 +37,14 @@ final class ClosureHandler
     /** Only a correction may weaken a closure, from RESTORE to OPERATOR. */
     CommandOutcome close(final ClosureReason reason, final long idFloor, final Requester requester)
     {
-        final RejectCode code = null == reason || ClosureReason.NONE == reason ? RejectCode.INVALID_ENUM_VALUE :
-            idFloor < 0 || idFloor > ExchangeLimits.MAX_ID_FLOOR ? RejectCode.INVALID_REFERENCE_DATA :
-            ClosureReason.RESTORE == reason && reason != state.closure && !requester.isNode &&
-            state.isBoundByRules(requester) ? RejectCode.UNAUTHORISED : RejectCode.NONE;
+        final RejectCode code = check(reason, idFloor, requester);
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, 0, 0, NO_REQUEST_ID);
             return outcome.reject(code);
         }
-        final boolean isCorrection =
-            ClosureReason.RESTORE == state.closure && requester.isCorrection && !state.lacksToken(requester);
         // A restore always takes effect: the backup may come from a site that was superseded afterwards.
-        final boolean isNewReason = ClosureReason.RESTORE == reason || isCorrection ?
+        final boolean isNewReason = ClosureReason.RESTORE == reason || state.recovery.mayWeakenClosure(requester) ?
             reason != state.closure : reason.code() > state.closure.code();
         if (!isNewReason && idFloor <= Math.min(state.nextOrderId, state.nextTradeId))
         {
@@ -66,6 +61,20 @@ final class ClosureHandler
         }
         site.onClosureChanged();
         return outcome;
+    }
+
+    private RejectCode check(final ClosureReason reason, final long idFloor, final Requester requester)
+    {
+        if (null == reason || ClosureReason.NONE == reason)
+        {
+            return RejectCode.INVALID_ENUM_VALUE;
+        }
+        if (idFloor < 0 || idFloor > ExchangeLimits.MAX_ID_FLOOR)
+        {
+            return RejectCode.INVALID_REFERENCE_DATA;
+        }
+        return ClosureReason.RESTORE != reason || state.recovery.mayCloseForRestore(requester) ?
+            RejectCode.NONE : RejectCode.UNAUTHORISED;
     }
 
     CommandOutcome open()

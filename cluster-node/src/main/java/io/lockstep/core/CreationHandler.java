@@ -4,7 +4,6 @@ import io.lockstep.core.command.Requester;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -69,9 +68,8 @@ record CreationHandler(ExchangeState state, ExchangeEvents events, CommandOutcom
         {
             return reject(RejectCode.INVALID_REFERENCE_DATA, accountId, 0, 0);
         }
-        if (ClosureReason.RESTORE == state.closure && !requester.isOperator)
+        if (!state.recovery.mayCreateAccount(requester))
         {
-            // The id may belong to an account that the restore lost.
             return reject(RejectCode.EXCHANGE_CLOSED, accountId, 0, 0);
         }
         if (state.ubs.accountCount() >= ExchangeLimits.MAX_ACCOUNTS)

@@ -2,7 +2,6 @@ package io.lockstep.core;
 
 import io.lockstep.core.book.BookAllocator;
 import io.lockstep.core.book.Books;
-import io.lockstep.core.command.Requester;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.order.OrderLists;
@@ -11,7 +10,6 @@ import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.ubs.UBSCore;
-import io.lockstep.feature.Feature;
 
 /**
  * The replicated state of the core. Everything that a later command depends on must be here, because snapshots save
@@ -37,6 +35,7 @@ final class ExchangeState
     final ApiKeyTable apiKeys = new ApiKeyTable();
     final Approvals approvals = new Approvals();
     final SiteState site = new SiteState();
+    final RecoveryPolicy recovery = new RecoveryPolicy(this);
     final RetentionClock retention = new RetentionClock();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
@@ -71,31 +70,6 @@ final class ExchangeState
     boolean isClosed()
     {
         return ClosureReason.NONE != closure;
-    }
-
-    /** Whether a command repeats a change that a restore lost. It passed the checks of persons and statuses before. */
-    boolean isCorrection(final Requester requester)
-    {
-        return ClosureReason.RESTORE == closure && requester.isCorrection && !isBoundByRules(requester);
-    }
-
-    /** Whether an approval rule is set, and the sender has not shown that it carries out a restore. */
-    boolean isBoundByRules(final Requester requester)
-    {
-        return Feature.STRICT_APPROVALS.isOn(featureLevel) && approvals.hasRules() &&
-            requester.sessionId != site.correctorSessionId;
-    }
-
-    /** Whether the corrections of a restore are unfinished, and the sender alone may not give them up. */
-    boolean lacksToken(final Requester requester)
-    {
-        return site.areKeysLocked && isBoundByRules(requester);
-    }
-
-    /** Whether a command may come from an API key whose revocation a restore has lost. */
-    boolean isDistrusted(final Requester requester)
-    {
-        return ClosureReason.RESTORE == closure && requester.isGateway;
     }
 
     void begin(final long chainId)

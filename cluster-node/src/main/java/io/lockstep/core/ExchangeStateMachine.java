@@ -212,7 +212,7 @@ public final class ExchangeStateMachine
     /** Like {@link #begin}, for administration that no API key may do after a restore. */
     private boolean beginChange()
     {
-        if (begin() && state.isDistrusted(requester))
+        if (begin() && state.recovery.isDistrusted(requester))
         {
             reject(RejectCode.EXCHANGE_CLOSED, NULL_VALUE);
         }
@@ -561,7 +561,7 @@ public final class ExchangeStateMachine
 
     private boolean beginEndOfRestore()
     {
-        if (beginChange() && state.lacksToken(requester))
+        if (beginChange() && !state.recovery.mayEndCorrections(requester))
         {
             reject(RejectCode.UNAUTHORISED, NULL_VALUE);
         }
@@ -609,10 +609,15 @@ public final class ExchangeStateMachine
         return state.site;
     }
 
+    public RecoveryPolicy recovery()
+    {
+        return state.recovery;
+    }
+
     /** Whether the requester repeats a change that a restore has lost. */
     public boolean isCorrection()
     {
-        return state.isCorrection(requester);
+        return state.recovery.isCorrection(requester);
     }
 
     /** Whether a hold is pending, comes from an earlier epoch, and has not been confirmed. */

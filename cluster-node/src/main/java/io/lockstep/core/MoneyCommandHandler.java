@@ -5,7 +5,6 @@ import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.BalanceReason;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.RejectCode;
@@ -50,7 +49,7 @@ final class MoneyCommandHandler
     /** Applies a command of the kind DEPOSIT, WITHDRAWAL, WITHDRAWAL_HOLD, TRANSFER_OUT or ADJUSTMENT. */
     CommandOutcome move(final MoneyCommand command, final BalanceReason reason)
     {
-        return move(command, reason, state.isCorrection(requester));
+        return move(command, reason, state.recovery.isCorrection(requester));
     }
 
     CommandOutcome adjustApproved(final MoneyCommand command)
@@ -78,7 +77,7 @@ final class MoneyCommandHandler
         change.transferId.set(command.transferId);
         change.assetId = command.assetId;
         apply(command, reason, ubs.openBalance(accountIndex, command.assetId));
-        if (0 != state.site.epoch && state.isCorrection(requester))
+        if (0 != state.site.epoch && state.recovery.isCorrection(requester))
         {
             inherit(command, reason);
         }
@@ -197,7 +196,8 @@ final class MoneyCommandHandler
         {
             return known;
         }
-        final RejectCode earlier = state.isCorrection(requester) ? RejectCode.NONE : checkRejected(command, reason);
+        final RejectCode earlier =
+            state.recovery.isCorrection(requester) ? RejectCode.NONE : checkRejected(command, reason);
         if (RejectCode.NONE != earlier)
         {
             return earlier;
@@ -254,7 +254,7 @@ final class MoneyCommandHandler
 
     private RejectCode checkFunds(final MoneyCommand command, final BalanceReason reason, final int accountIndex)
     {
-        if (state.isDistrusted(requester))
+        if (state.recovery.isDistrusted(requester))
         {
             return RejectCode.EXCHANGE_CLOSED;
         }
@@ -268,7 +268,7 @@ final class MoneyCommandHandler
         {
             return ubs.canDeposit(command.assetId, command.amount) ? RejectCode.NONE : RejectCode.AMOUNT_OVERFLOW;
         }
-        final boolean isExempt = isAdjustment || state.isCorrection(requester);
+        final boolean isExempt = isAdjustment || state.recovery.isCorrection(requester);
         if (state.isClosed() && !isExempt)
         {
             return RejectCode.EXCHANGE_CLOSED;
@@ -307,19 +307,26 @@ final class MoneyCommandHandler
         if (RejectCode.NONE == code)
         {
             final int pending = withdrawals.find(command.accountId, command.transferId);
-            // After a restore, a hold may belong to a withdrawal that has been paid out.
-            final boolean isBlocked = state.isDistrusted(requester) ||
-                !command.isSettle && ClosureReason.RESTORE == state.closure && !state.isCorrection(requester);
-            code = PendingWithdrawals.NONE == pending ? checkCompleted(command) :
-                isBlocked ? RejectCode.EXCHANGE_CLOSED :
-                !command.isSettle && withdrawals.isUnconfirmed(pending) && !state.isCorrection(requester) ?
-                RejectCode.HOLD_UNCONFIRMED : gate.checkKeyMayMoveMoney();
+            code = PendingWithdrawals.NONE == pending ? checkCompleted(command) : checkPending(command, pending);
             if (PendingWithdrawals.NONE != pending && RejectCode.NONE == code)
             {
                 return complete(command, pending);
             }
         }
         return RejectCode.NONE == code ? outcome : reject(code, command.accountId, 0, command.transferId);
+    }
+
+    private RejectCode checkPending(final WithdrawalCompletion command, final int pending)
+    {
+        if (!state.recovery.mayCompleteWithdrawal(requester, command.isSettle))
+        {
+            return RejectCode.EXCHANGE_CLOSED;
+        }
+        if (!command.isSettle && withdrawals.isUnconfirmed(pending) && !state.recovery.isCorrection(requester))
+        {
+            return RejectCode.HOLD_UNCONFIRMED;
+        }
+        return gate.checkKeyMayMoveMoney();
     }
 
     private RejectCode checkCompletion(final WithdrawalCompletion command)

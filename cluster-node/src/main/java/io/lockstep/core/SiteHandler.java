@@ -38,7 +38,7 @@ final class SiteHandler
 
     CommandOutcome beginEpoch(final long tokenDigest)
     {
-        if (0 == tokenDigest || ClosureReason.RESTORE != state.closure)
+        if (0 == tokenDigest || !state.recovery.phase().isClosedForRestore())
         {
             return reject(RejectCode.INVALID_COMBINATION);
         }
@@ -105,7 +105,7 @@ final class SiteHandler
         {
             return reject(RejectCode.EXCHANGE_CLOSED);
         }
-        if (!isFenced && !isApproved && state.isBoundByRules(requester))
+        if (!isFenced && !isApproved && state.recovery.needsSecondPerson(requester))
         {
             return reject(gate.requestFenceLift());
         }

@@ -23,7 +23,7 @@ public final class Requester
     /** Whether the sender is an administrator's own session, and not a gateway. */
     public boolean isOperator;
     /** Whether an operator has marked the command as the repetition of a change that a restore lost. */
-    public boolean isCorrection;
+    public boolean claimsCorrection;
 
     /** An API key and a principal of the same name are two persons. */
     public static long personId(final Name name, final boolean isApiKey)

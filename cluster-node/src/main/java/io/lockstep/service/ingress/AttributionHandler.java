@@ -103,7 +103,7 @@ final class AttributionHandler
         requester.isNode = principal.has(Role.NODE);
         requester.isGateway = isGateway;
         requester.isOperator = !isGateway && principal.has(Role.ADMIN);
-        requester.isCorrection = requester.isOperator && CORRECTION_PREFIX == requester.reason[0];
+        requester.claimsCorrection = requester.isOperator && CORRECTION_PREFIX == requester.reason[0];
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.lockstep.service.ingress;
 
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
@@ -108,7 +107,7 @@ final class BarHandler
     void set(final long fingerprint, final SettingIngress settings)
     {
         RejectCode code = RejectCode.NONE;
-        if (ClosureReason.RESTORE == core.closure() && command.session.principal().has(Role.GATEWAY))
+        if (core.recovery().phase().isClosedForRestore() && command.session.principal().has(Role.GATEWAY))
         {
             code = RejectCode.EXCHANGE_CLOSED;
         }

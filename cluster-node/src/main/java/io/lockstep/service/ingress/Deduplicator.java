@@ -2,7 +2,7 @@ package io.lockstep.service.ingress;
 
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.types.ClosureReason;
+import io.lockstep.core.RecoveryPolicy;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
@@ -312,9 +312,10 @@ final class Deduplicator
     /** Whether a rejected money command has no verdict yet, because the correction of a restore may apply it. */
     boolean awaitsCorrections(final RejectCode code)
     {
+        final RecoveryPolicy.Phase phase = core.recovery().phase();
         // An operator can unlock the keys early, so an old request waits until the opening has spent the token.
-        final boolean mayBeCorrected = core.site().areKeysLocked ||
-            0 != core.site().tokenDigest && (ownRequestTimeNs < core.site().payoutFloorNs() || hasKeyBeforeRestore());
+        final boolean mayBeCorrected = phase.areKeysLocked() ||
+            phase.hasToken() && (ownRequestTimeNs < core.site().payoutFloorNs() || hasKeyBeforeRestore());
         return mayBeCorrected && Scope.MONEY == identity.scope() && !core.isCorrection() &&
             (RejectCode.STALE_REQUEST == code || RejectCode.EXCHANGE_CLOSED == code ||
             RejectCode.UNKNOWN_ACCOUNT == code || RejectCode.UNKNOWN_ASSET == code);
@@ -326,7 +327,7 @@ final class Deduplicator
         final long floorNs = identity.isMoney() ? core.site().payoutFloorNs() : core.site().requestFloorNs;
         final boolean mayBeLost = 0 == core.site().epoch || ownRequestTimeNs < floorNs;
         return RejectCode.BUSY == code ||
-            RejectCode.EXCHANGE_CLOSED == code && ClosureReason.RESTORE == core.closure() && mayBeLost;
+            RejectCode.EXCHANGE_CLOSED == code && core.recovery().phase().isClosedForRestore() && mayBeLost;
     }
 
     private void stamp()

@@ -2,7 +2,6 @@ package io.lockstep.service.ingress;
 
 import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.ExchangeStateMachine;
-import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.batch.BatchFormat;
@@ -232,7 +231,7 @@ public final class IngressAdapter
             return code;
         }
         if (decoder.kind().isEnvelope() ||
-            !(decoder.kind().isAllowed(principal, decoder.accountId()) || isCorrection()))
+            !(decoder.kind().isAllowed(principal, decoder.accountId()) || mayActForTrader()))
         {
             return RejectCode.UNAUTHORISED;
         }
@@ -244,29 +243,27 @@ public final class IngressAdapter
         return RejectCode.NONE;
     }
 
-    /** A correction from a session that lacks the restore's token must not pass as an ordinary command. */
     private RejectCode checkClaim(final RejectCode code)
     {
-        if (RejectCode.NONE != code || 0 == core.site().tokenDigest || ClosureReason.RESTORE != core.closure())
+        if (RejectCode.NONE != code || !core.recovery().phase().checksClaims())
         {
             return code;
         }
         attribution.describe(core.requester());
-        return core.requester().isCorrection && !core.isCorrection() ? RejectCode.UNAUTHORISED : code;
+        return core.recovery().isFalseClaim(core.requester()) ? RejectCode.UNAUTHORISED : code;
     }
 
-    /** After a restore, an operator may repeat the cancels and the traders' settings of the lost history. */
-    private boolean isCorrection()
+    private boolean mayActForTrader()
     {
         final CommandKind kind = decoder.kind();
         final boolean isSetting = (CommandKind.SET_MAKER_PROTECTION == kind || CommandKind.CANCEL_ALL_AFTER == kind) &&
             Feature.RECORDED_SETTINGS.isOn(core.featureLevel());
-        if (CommandKind.CANCEL_ORDER != kind && !isSetting || ClosureReason.RESTORE != core.closure())
+        if (CommandKind.CANCEL_ORDER != kind && !isSetting || !core.recovery().phase().isClosedForRestore())
         {
             return false;
         }
         attribution.describe(core.requester());
-        return core.requester().isCorrection;
+        return core.recovery().mayActForTraders(core.requester());
     }
 
     /** Rejects a command above the cluster's feature level as unknown, exactly as a node of an older release does. */

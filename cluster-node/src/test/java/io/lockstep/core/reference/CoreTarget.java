@@ -79,7 +79,7 @@ public final class CoreTarget
         requester.isNode = Sender.PREPARER.equals(sender);
         requester.isGateway = Sender.Role.API_KEY == sender.role();
         requester.isOperator = Sender.Role.OPERATOR == sender.role();
-        requester.isCorrection = sender.isCorrection();
+        requester.claimsCorrection = sender.isCorrection();
     }
 
     static ApiKeyState state(final ModelKey key)
