@@ -1,5 +1,6 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.hosts.RestoreProcedure.Goal;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
@@ -25,19 +26,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * Takes all steps of a restore or a promotion for the roles of one installed host. It runs as root, on all hosts at the
- * same time. It notes each role that is done, so a repeated call resumes and stops nothing twice. Not thread-safe.
+ * Runs the {@link RestoreProcedure} or a promotion on one installed host. It runs as root, on all hosts at the same
+ * time. It notes each role that is done, so a repeated call resumes and stops nothing twice. Not thread-safe.
  */
 public final class HostRestorer
 {
-    /** The exit code while corrections are open, as that of the command loss. */
-    public static final int OPEN = 3;
-
     private static final String STATE = HostFiles.ETC + "restored.properties";
     /** With the next two keys, this host's last preparation. The other keys are roles, with their restore's id. */
     private static final String SOURCE = "source";
@@ -112,7 +109,7 @@ public final class HostRestorer
             }
             asService(withPoint(before, LOCKSTEP, "restore", source, "--into", target, "--no-advice"));
         }
-        return announce(target);
+        return PreparedBackup.open(target);
     }
 
     /** Nodes that have run on a preparation, and are lost again, need a new one. */
@@ -146,7 +143,9 @@ public final class HostRestorer
         asService(withPoint(
             before, LOCKSTEP, "promote", "--standby", Role.STANDBY.settingsFile(), "--into", target, "--no-advice"));
         progress.say("promoted. Leave the standby running, and cut the old site off");
-        announce(target);
+        announce(PreparedBackup.open(target));
+        progress.say("Or, for all hosts of this cluster, on the operator's machine:");
+        progress.say("  lockstep restore " + target + " --host " + own.get(Role.STANDBY).host() + " --dir DIR");
     }
 
     private static Object[] withPoint(final LogPoint before, final Object... command)
@@ -154,15 +153,15 @@ public final class HostRestorer
         return null == before ? command : Stream.concat(Stream.of(command), Stream.of("--before", before)).toArray();
     }
 
-    private PreparedBackup announce(final Path folder)
+    /** Prints the commands for the other hosts. */
+    public void announce(final PreparedBackup prepared)
     {
-        final PreparedBackup prepared = PreparedBackup.open(folder);
+        final String name = own.values().iterator().next().host();
         progress.say("Next: run one command for each other host, all at once. For a node or the first bridge:");
-        progress.say("  ssh root@" + own.values().iterator().next().host() + " tar -C " + folder +
+        progress.say("  ssh root@" + name + " tar -C " + prepared.folder() +
             " -Sc . | ssh root@HOST lockstep restore -");
         progress.say("For any other host:");
         progress.say("  ssh root@HOST lockstep restore --id " + prepared.manifest().id());
-        return prepared;
     }
 
     /** Unpacks a prepared backup from standard input. */
@@ -180,53 +179,34 @@ public final class HostRestorer
     /**
      * @param folder the prepared backup. It may be null unless this host has a node or the first bridge.
      * @param oldData further sources for the record of lost changes.
-     * @param isReview true to stop before the corrections are applied.
      * @return the exit code.
      */
-    public int restore(final String id, final Path folder, final List<Path> oldData, final boolean isReview)
+    public int restore(final String id, final Path folder, final List<Path> oldData, final Goal goal)
     {
-        final boolean isRecorder = own.containsKey(Role.BRIDGE) && 0 == own.get(Role.BRIDGE).index();
+        final boolean isRecorder = isRecorder();
         requireFit(id, folder, isRecorder);
-        if (!isRecorder && (isReview || !oldData.isEmpty()))
+        final RestoreProcedure procedure =
+            new RestoreProcedure(new SystemdSupervisor(id, folder, oldData, isRecorder), goal);
+        final int exitCode = procedure.run();
+        if (procedure.isHeldForReview())
         {
-            throw new UsageFailure((isReview ? "--review" : "--old-data") + ": is only for the first bridge's host");
+            progress.say(isRecorder ? RestoreProcedure.REVIEW_ADVICE : "this host waits for the review");
+            return exitCode;
         }
-        stopInOrder(id);
-        step(Role.NODE, id, () ->
+        if (isDue(Role.BRIDGE, id))
         {
-            install(Role.NODE, folder, List.of());
-            others.awaitNoOtherHistory(id);
-        });
-        others.awaitNodes(id);
-        note(STARTED, id);
-        step(Role.STANDBY, id, () ->
-        {
-            stop(Role.STANDBY);
-            setAside(Role.STANDBY, id, (name) -> !"lost+found".equals(name));
-        });
-        if (isRecorder && isDue(Role.BRIDGE, id))
-        {
-            install(Role.BRIDGE, folder, Stream.concat(oldData.stream(), ownOldData(id)).toList());
-            if (isReview)
-            {
-                progress.say("Next: read the record, waive what must not be applied, and repeat this without --review");
-                return OPEN;
-            }
-        }
-        final int exitCode = isRecorder ? correct(id) : 0;
-        startClients(id);
-        if (!isRecorder)
-        {
-            // Only the first bridge has the record, which pauses balance.operations while corrections are open.
-            step(Role.BRIDGE, id, () ->
-            {
-                setAside(Role.BRIDGE, id, JournalFiles::isOfHistory);
-                others.awaitOpen(id);
-            });
+            progress.say("this host's bridge stays stopped until the opening");
+            return exitCode;
         }
         progress.say("restore " + id + " is done on this host" + (!isRecorder ? "" : ". Next: " +
-            (OPEN == exitCode ? "close the open corrections, and run: " : "") + "lockstep open"));
+            (RestoreProcedure.OPEN == exitCode ? "close the open corrections, and run: " : "") + "lockstep open"));
         return exitCode;
+    }
+
+    /** Whether this is the first bridge's host. */
+    public boolean isRecorder()
+    {
+        return own.containsKey(Role.BRIDGE) && 0 == own.get(Role.BRIDGE).index();
     }
 
     private void requireFit(final String id, final Path folder, final boolean isRecorder)
@@ -243,100 +223,9 @@ public final class HostRestorer
         }
     }
 
-    /** No gateway or bridge may meet the restored nodes with what it knows of the lost history. */
-    private void stopInOrder(final String id)
-    {
-        Stream.of(Role.GATEWAY, Role.FEED).filter((role) -> isDue(role, id)).forEach(this::stop);
-        if (isDue(Role.BRIDGE, id))
-        {
-            others.awaitStopped(id, Role.GATEWAY);
-            if (!others.isRunning(id))
-            {
-                others.awaitJournal(own.get(Role.BRIDGE));
-            }
-            stop(Role.BRIDGE);
-        }
-        if (isDue(Role.NODE, id))
-        {
-            others.awaitStopped(id, Role.GATEWAY, Role.FEED, Role.BRIDGE);
-            stop(Role.NODE);
-        }
-    }
-
-    private Stream<Path> ownOldData(final String id)
-    {
-        return Stream.of(Role.NODE, Role.STANDBY).filter(own::containsKey)
-            .map((role) -> new SetAsideFolder(dataOf(role), id).path()).filter(NodeDataCopier::hasRecordings);
-    }
-
-    private int correct(final String id)
-    {
-        final int exitCode = runner.applyAsInt(List.of(
-            LOCKSTEP, "loss", "apply", "--config", Role.BRIDGE.settingsFile(), "--key-file", HostFiles.ADMIN_KEY));
-        requireSuccess(OPEN == exitCode ? 0 : exitCode);
-        step(Role.BRIDGE, id, () -> {});
-        return exitCode;
-    }
-
-    /** Until the corrections are applied, a gateway would serve keys that were revoked after the backup. */
-    private void startClients(final String id)
-    {
-        step(Role.GATEWAY, id, () ->
-        {
-            final Map<String, String> settings = host.settings(Role.GATEWAY);
-            GatewayModelMover.setAside(
-                at(settings.getOrDefault("model.file", settings.get(Role.GATEWAY.dataKey) + ".model")), id, progress);
-            others.awaitCorrections();
-        });
-        step(Role.FEED, id, others::awaitCorrections);
-        if (own.containsKey(Role.GATEWAY))
-        {
-            others.awaitReady(own.get(Role.GATEWAY));
-        }
-    }
-
-    /** If the host has the role, this does its work once, and then starts its service. */
-    private void step(final Role role, final String id, final Runnable work)
-    {
-        if (isDue(role, id))
-        {
-            work.run();
-            note(role.word(), id);
-        }
-        if (own.containsKey(role))
-        {
-            system.require(SYSTEMCTL, "enable", role.unit());
-            system.run(SYSTEMCTL, "reset-failed", role.unit());
-            system.activate("start", role.unit(), "");
-            progress.say("started " + role.unit());
-        }
-    }
-
     private boolean isDue(final Role role, final String id)
     {
         return own.containsKey(role) && !id.equals(state.get(role.word()));
-    }
-
-    /** The service stays down if the host reboots before its step is done. */
-    private void stop(final Role role)
-    {
-        system.require(SYSTEMCTL, "disable", "--now", role.unit());
-        progress.say("stopped " + role.unit());
-    }
-
-    private void install(final Role role, final Path folder, final List<Path> oldData)
-    {
-        asService(Stream.concat(
-            Stream.of(LOCKSTEP, "restore", folder.toString(), "--" + role.word(), role.settingsFile(), "--no-advice"),
-            oldData.stream().map((dir) -> "--old-data=" + dir.toAbsolutePath())).toArray());
-    }
-
-    private void setAside(final Role role, final String id, final Predicate<String> isMoved)
-    {
-        if (Files.exists(dataOf(role)))
-        {
-            new SetAsideFolder(dataOf(role), id).fill(isMoved);
-        }
     }
 
     private void asService(final Object... command)
@@ -367,5 +256,135 @@ public final class HostRestorer
     private Path at(final String path)
     {
         return HostFiles.at(system.root(), path);
+    }
+
+    /** This host's services during one restore. It sees the other hosts' progress on their status pages. */
+    private final class SystemdSupervisor implements RestoreSupervisor
+    {
+        private final String id;
+        private final Path folder;
+        private final List<Path> oldData;
+        private final boolean isRecorder;
+
+        SystemdSupervisor(final String id, final Path folder, final List<Path> oldData, final boolean isRecorder)
+        {
+            this.id = id;
+            this.folder = folder;
+            this.oldData = oldData;
+            this.isRecorder = isRecorder;
+        }
+
+        @Override
+        public boolean isDue(final Role role)
+        {
+            return HostRestorer.this.isDue(role, id);
+        }
+
+        @Override
+        public boolean isRecorder()
+        {
+            return isRecorder;
+        }
+
+        @Override
+        public void await(final Milestone milestone)
+        {
+            switch (milestone)
+            {
+                case GATEWAYS_STOPPED -> others.awaitStopped(id, Role.GATEWAY);
+                case CLIENTS_STOPPED -> others.awaitStopped(id, Role.GATEWAY, Role.FEED, Role.BRIDGE);
+                case OLD_NODES_STOPPED -> others.awaitNoOtherHistory(id);
+                case NODES_RUN ->
+                {
+                    others.awaitNodes(id);
+                    note(STARTED, id);
+                }
+                case CORRECTED -> others.awaitCorrections();
+                case GATEWAY_READY -> Optional.ofNullable(own.get(Role.GATEWAY)).ifPresent(others::awaitReady);
+                case OPEN -> others.awaitOpen(id);
+                default -> throw new IllegalArgumentException(milestone.name());
+            }
+        }
+
+        /** The service stays down if the host reboots before its step is done. */
+        @Override
+        public void stop(final Role role)
+        {
+            system.require(SYSTEMCTL, "disable", "--now", role.unit());
+            progress.say("stopped " + role.unit());
+        }
+
+        @Override
+        public void completeJournal()
+        {
+            if (!others.isRunning(id))
+            {
+                others.awaitJournal(own.get(Role.BRIDGE));
+            }
+        }
+
+        @Override
+        public void installNodes()
+        {
+            install(Role.NODE, Stream.empty());
+        }
+
+        @Override
+        public void setAside(final Role role)
+        {
+            if (Role.GATEWAY == role)
+            {
+                final Map<String, String> settings = host.settings(role);
+                GatewayModelMover.setAside(
+                    at(settings.getOrDefault("model.file", settings.get(role.dataKey) + ".model")), id, progress);
+            }
+            else if (Files.exists(dataOf(role)))
+            {
+                new SetAsideFolder(dataOf(role), id)
+                    .fill(Role.BRIDGE == role ? JournalFiles::isOfHistory : (name) -> !"lost+found".equals(name));
+            }
+        }
+
+        @Override
+        public void recordLoss()
+        {
+            install(Role.BRIDGE, Stream.concat(oldData.stream(), Stream.of(Role.NODE, Role.STANDBY)
+                .filter(own::containsKey).map((role) -> new SetAsideFolder(dataOf(role), id).path())
+                .filter(NodeDataCopier::hasRecordings)));
+        }
+
+        @Override
+        public int correct()
+        {
+            final int exitCode = runner.applyAsInt(List.of(
+                LOCKSTEP, "loss", "apply", "--config", Role.BRIDGE.settingsFile(), "--key-file", HostFiles.ADMIN_KEY));
+            requireSuccess(RestoreProcedure.OPEN == exitCode ? 0 : exitCode);
+            return exitCode;
+        }
+
+        @Override
+        public void onRestored(final Role role)
+        {
+            note(role.word(), id);
+        }
+
+        @Override
+        public void start(final Role role)
+        {
+            if (own.containsKey(role))
+            {
+                system.require(SYSTEMCTL, "enable", role.unit());
+                system.run(SYSTEMCTL, "reset-failed", role.unit());
+                system.activate("start", role.unit(), "");
+                progress.say("started " + role.unit());
+            }
+        }
+
+        private void install(final Role role, final Stream<Path> sources)
+        {
+            asService(Stream.concat(
+                Stream.of(LOCKSTEP, "restore", folder, "--" + role.word(), role.settingsFile(), "--no-advice"),
+                sources.map((dir) -> "--old-data=" + dir.toAbsolutePath())).toArray());
+        }
     }
 }

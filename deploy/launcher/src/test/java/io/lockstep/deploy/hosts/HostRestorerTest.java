@@ -1,5 +1,6 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.hosts.RestoreProcedure.Goal;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
@@ -85,11 +86,11 @@ class HostRestorerTest
     @Test
     void shouldStopForAReviewAndReportOpenCorrections()
     {
-        assertEquals(HostRestorer.OPEN, restore(true));
+        assertEquals(RestoreProcedure.OPEN, restore(true));
         assertTrue(actions().endsWith("--bridge"));
 
-        applyExitCode = HostRestorer.OPEN;
-        assertEquals(HostRestorer.OPEN, restore(false));
+        applyExitCode = RestoreProcedure.OPEN;
+        assertEquals(RestoreProcedure.OPEN, restore(false));
         assertTrue(actions().endsWith("start gateway"));
     }
 
@@ -116,7 +117,7 @@ class HostRestorerTest
         leader = Map.of("logPosition", 64L);
 
         assertThrows(CommandFailure.class, () -> restorer().prepare(dataDir, LogPoint.parse("64")));
-        assertThrows(UsageFailure.class, () -> restorer().restore(ID, null, List.of(), false));
+        assertThrows(UsageFailure.class, () -> restorer().restore(ID, null, List.of(), Goal.DONE));
         assertThrows(CommandFailure.class, () -> restorer().promote(null));
         assertEquals("", actions());
     }
@@ -151,7 +152,7 @@ class HostRestorerTest
 
     private int restore(final boolean isReview)
     {
-        return restorer().restore(ID, dir, List.of(), isReview);
+        return restorer().restore(ID, dir, List.of(), isReview ? Goal.RECORDED : Goal.DONE);
     }
 
     private HostRestorer restorer()

@@ -1,6 +1,11 @@
 package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.cluster.SbeGenesis;
+import io.lockstep.deploy.hosts.LocalDeployment;
+import io.lockstep.deploy.hosts.RestoreProcedure;
+import io.lockstep.deploy.hosts.RestoreProcedure.Goal;
+import io.lockstep.deploy.hosts.RestoreSupervisor;
+import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
@@ -23,6 +28,7 @@ import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.settings.Defaults;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +38,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Restores a backup into a local instance, and leaves the exchange running and closed. Every step can be repeated. */
+/** Runs the {@link RestoreProcedure} on a local instance, and leaves the exchange running and closed. */
 public final class LocalRestore
 {
     private static final long JOURNAL_STALL_MS = 30_000;
@@ -59,80 +65,60 @@ public final class LocalRestore
      * @param backup a backup, or a prepared one.
      * @param before null to keep the whole log.
      * @param oldData sources of the record of lost changes, besides the instance's own old data.
+     * @param isReview true to stop before the corrections are applied.
+     * @return the exit code.
      */
-    RestoreManifest run(final Path backup, final LogPoint before, final List<Path> oldData)
+    int run(final Path backup, final LogPoint before, final List<Path> oldData, final boolean isReview)
     {
         final Path source = backup.toAbsolutePath().normalize();
-        final RestoreManifest manifest = InstanceLock.whileHeld(instance, () ->
-            AbortShutdownHook.during(exchange::abort, () -> restore(source, before, oldData)));
-        progress.say("restore " + manifest.id() + " is done, and the exchange is closed. Next:");
-        progress.say("  " + instance.command("loss status") + "    lists the corrections");
-        progress.say("  " + instance.command("loss apply") + "    applies them");
+        return InstanceLock.whileHeld(instance, () ->
+            AbortShutdownHook.during(exchange::abort, () -> restore(source, before, oldData, isReview)));
+    }
+
+    private int restore(final Path backup, final LogPoint before, final List<Path> oldData, final boolean isReview)
+    {
+        final PreparedBackup prepared = prepare(backup, before);
+        exchange.setUp(null);
+        final InstanceSupervisor supervisor = new InstanceSupervisor(prepared, mark(backup, before), oldData);
+        final RestoreProcedure procedure = new RestoreProcedure(supervisor, isReview ? Goal.RECORDED : Goal.DONE);
+        final int exitCode = procedure.run();
+        if (procedure.isHeldForReview())
+        {
+            progress.say(RestoreProcedure.REVIEW_ADVICE);
+            return exitCode;
+        }
+        DirectoryTree.delete(instance.restoreMark());
+        DirectoryTree.delete(restoredRoles());
+        discardPrepared();
+        // The exchange waits neither for a feed's replay nor for the standby's whole new copy.
+        final List<String> running = exchange.runningNames();
+        processes((name) -> (Instance.FEEDS.contains(name) || Instance.STANDBY.equals(name)) && !running.contains(name))
+            .forEach(exchange::start);
+
+        progress.say("restore " + prepared.manifest().id() + " is done, and the exchange is closed. Next:");
+        if (!appliesCorrections() || 0 != exitCode)
+        {
+            progress.say("  " + instance.command("loss status") + "    lists the corrections");
+            progress.say("  " + instance.command("loss apply") + "    applies them");
+        }
         progress.say("  " + instance.command("open"));
         if (!processes(Instance.MARKET::equals).isEmpty())
         {
             progress.say("  " + instance.command("up") + "    starts the market simulator again");
         }
-        return manifest;
+        return exitCode;
     }
 
-    private RestoreManifest restore(final Path backup, final LogPoint before, final List<Path> oldData)
+    /** A script for an earlier release may waive corrections after the restore. */
+    private boolean appliesCorrections()
     {
-        final PreparedBackup prepared = prepare(backup, before);
-        final RestoreManifest manifest = prepared.manifest();
-        exchange.setUp(null);
-        final Set<String> nodes = processes((name) -> name.startsWith(Instance.NODE));
-        final Set<String> stores = processes(instance.settings().stores().processes()::contains);
-        final boolean hasStores = stores.stream().map(instance::data).anyMatch(Files::exists) ||
-            OwnStores.of(instance).isAny() && Files.exists(instance.data("journal"));
+        return instance.defaults().release().compareTo(Defaults.V0_8) >= 0;
+    }
 
-        exchange.stop(processes((name) -> name.equals(Instance.MARKET) || name.startsWith(Instance.GATEWAY)));
-        exchange.stop(processes(Instance.FEEDS::contains));
-        // The mark comes second, so that a restore that is interrupted here completes the journal again.
-        if (!Files.exists(instance.restoreMark()))
-        {
-            completeJournal();
-        }
-        DurableFiles.write(instance.restoreMark(), mark(backup, before));
-        exchange.stop(processes(Instance.BRIDGE::equals));
-        exchange.stopStandby();
-        exchange.stop(nodes);
-
-        nodes.forEach((node) -> new NodeInstaller(instance.data(node), progress).install(prepared));
-        if (Files.exists(instance.data(Instance.STANDBY)))
-        {
-            // Its copy is of the history that ends here.
-            new SetAsideFolder(instance.data(Instance.STANDBY), manifest.id()).fill((name) -> true);
-        }
-        final Set<String> clients = processes((name) -> name.startsWith(Instance.GATEWAY));
-        clients.forEach((gateway) -> GatewayModelMover.setAside(instance.modelFile(gateway), manifest.id(), progress));
-
-        if (hasStores)
-        {
-            nodes.addAll(stores);
-            clients.add(Instance.BRIDGE);
-        }
-        exchange.upUnguarded(nodes);
-        final Stream<Path> kept = processes((name) -> name.startsWith(Instance.NODE) || Instance.STANDBY.equals(name))
-            .stream().map((name) -> new SetAsideFolder(instance.data(name), manifest.id()).path());
-        BridgeRestore.run(
-            new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), prepared, hasStores,
-            Stream.concat(oldData.stream(), kept.filter(NodeDataCopier::hasRecordings)).toList(), progress);
-        if (!hasStores)
-        {
-            progress.say("the stores have never run, so they and the bridge stay off until: " + instance.command("up"));
-        }
-        DirectoryTree.delete(instance.restoreMark());
-        discardPrepared();
-        exchange.up(clients);
-        // A feed finds out by itself which of its checkpoints are of the lost history. It may then replay for long.
-        processes(Instance.FEEDS::contains).forEach(exchange::start);
-        if (instance.hasStandby())
-        {
-            // The exchange need not wait for a whole new copy.
-            exchange.start(Instance.STANDBY);
-        }
-        return manifest;
+    /** It has an empty file for each restored role. */
+    private Path restoredRoles()
+    {
+        return instance.restoreMark().resolveSibling("restored");
     }
 
     /** A resumed restore keeps its preparation, which some nodes may have already. */
@@ -164,8 +150,7 @@ public final class LocalRestore
         DirectoryTree.delete(instance.prepared());
     }
 
-    /** If the old nodes still run, the journal takes all their events first, so that the record lacks none. */
-    private void completeJournal()
+    private void awaitJournal()
     {
         final long last = new NodeStatusClient(instance).ofLeader().eventSeq();
         if (last >= 0)
@@ -195,5 +180,158 @@ public final class LocalRestore
     private Set<String> processes(final Predicate<String> which)
     {
         return new LinkedHashSet<>(instance.processNames().stream().filter(which).toList());
+    }
+
+    /** The processes of {@code up}. While the mark exists, only a restore starts them. */
+    private final class InstanceSupervisor implements RestoreSupervisor
+    {
+        private final Set<String> nodes = processes((name) -> name.startsWith(Instance.NODE));
+        private final Set<String> gateways = processes((name) -> name.startsWith(Instance.GATEWAY));
+        private final Set<String> stores = processes(instance.settings().stores().processes()::contains);
+        private final boolean hasStores = stores.stream().map(instance::data).anyMatch(Files::exists) ||
+            OwnStores.of(instance).isAny() && Files.exists(instance.data("journal"));
+        private final PreparedBackup prepared;
+        private final String mark;
+        private final List<Path> oldData;
+
+        InstanceSupervisor(final PreparedBackup prepared, final String mark, final List<Path> oldData)
+        {
+            this.prepared = prepared;
+            this.mark = mark;
+            this.oldData = oldData;
+            if (!Files.exists(instance.restoreMark()) || !nodes.stream().allMatch((node) ->
+                RestoreManifest.read(instance.data(node)).filter((it) -> it.id().equals(id())).isPresent()))
+            {
+                DirectoryTree.delete(restoredRoles());
+            }
+        }
+
+        @Override
+        public boolean isDue(final Role role)
+        {
+            return !Files.exists(noteOf(role));
+        }
+
+        @Override
+        public boolean isRecorder()
+        {
+            return true;
+        }
+
+        @Override
+        public void await(final Milestone milestone)
+        {
+            // There is no other machine, and each stop and start here returns only when it is done.
+        }
+
+        @Override
+        public void stop(final Role role)
+        {
+            switch (role)
+            {
+                case GATEWAY ->
+                    exchange.stop(processes((name) -> name.equals(Instance.MARKET) || gateways.contains(name)));
+                case FEED -> exchange.stop(processes(Instance.FEEDS::contains));
+                case BRIDGE -> exchange.stop(processes(Instance.BRIDGE::equals));
+                case STANDBY -> exchange.stopStandby();
+                default ->
+                {
+                    exchange.stopStandby();
+                    exchange.stop(nodes);
+                }
+            }
+        }
+
+        /** The mark comes second, so that a restore that is interrupted here completes the journal again. */
+        @Override
+        public void completeJournal()
+        {
+            if (!Files.exists(instance.restoreMark()))
+            {
+                awaitJournal();
+            }
+            DurableFiles.write(instance.restoreMark(), mark);
+        }
+
+        @Override
+        public void installNodes()
+        {
+            nodes.forEach((node) -> new NodeInstaller(instance.data(node), progress).install(prepared));
+        }
+
+        @Override
+        public void setAside(final Role role)
+        {
+            if (Role.GATEWAY == role)
+            {
+                gateways.forEach((name) -> GatewayModelMover.setAside(instance.modelFile(name), id(), progress));
+            }
+            else if (Role.STANDBY == role && Files.exists(instance.data(Instance.STANDBY)))
+            {
+                new SetAsideFolder(instance.data(Instance.STANDBY), id()).fill((name) -> true);
+            }
+        }
+
+        @Override
+        public void recordLoss()
+        {
+            final Stream<Path> kept = processes((name) -> nodes.contains(name) || Instance.STANDBY.equals(name))
+                .stream().map((name) -> new SetAsideFolder(instance.data(name), id()).path());
+            BridgeRestore.run(
+                new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), prepared, hasStores,
+                Stream.concat(oldData.stream(), kept.filter(NodeDataCopier::hasRecordings)).toList(), progress);
+            if (!hasStores)
+            {
+                progress.say(
+                    "the stores have never run, so they and the bridge stay off until: " + instance.command("up"));
+            }
+        }
+
+        @Override
+        public int correct()
+        {
+            if (!appliesCorrections())
+            {
+                return 0;
+            }
+            final int exitCode = LossCommand.run(new ExchangeParts(sources, instance).writeBridgeConfig(), "apply",
+                new LocalDeployment(instance).adminKeyFile().toString(), "--by", System.getProperty("user.name"));
+            if (0 != exitCode && RestoreProcedure.OPEN != exitCode)
+            {
+                throw new CommandFailure("loss apply has failed; remove the cause, and run this command again");
+            }
+            return exitCode;
+        }
+
+        @Override
+        public void onRestored(final Role role)
+        {
+            DurableFiles.write(noteOf(role), "");
+        }
+
+        /** The bridge starts together with the gateways, which saves time. Feeds and standby follow at the end. */
+        @Override
+        public void start(final Role role)
+        {
+            if (Role.NODE == role)
+            {
+                exchange.upUnguarded(processes((name) -> nodes.contains(name) || hasStores && stores.contains(name)));
+            }
+            else if (Role.GATEWAY == role)
+            {
+                exchange.upUnguarded(
+                    processes((name) -> gateways.contains(name) || hasStores && Instance.BRIDGE.equals(name)));
+            }
+        }
+
+        private Path noteOf(final Role role)
+        {
+            return restoredRoles().resolve(role.word());
+        }
+
+        private String id()
+        {
+            return prepared.manifest().id();
+        }
     }
 }

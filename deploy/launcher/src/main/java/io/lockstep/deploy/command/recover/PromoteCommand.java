@@ -39,7 +39,7 @@ import java.util.List;
         "  promote --standby FILE --into PREPARED",
         "and then the steps of the command restore with PREPARED.",
         "",
-        "Exit codes: 0 done, 1 failure, 2 usage error."})
+        "Exit codes: 0 done, 1 failure, 2 usage error, 3 corrections are open."})
 @RunsOnHost(role = Role.STANDBY, reason = "the copy is in the standby's data.dir")
 public final class PromoteCommand extends InstanceCommand
 {
@@ -63,13 +63,14 @@ public final class PromoteCommand extends InstanceCommand
             throw usageError("--dir: cannot be used with --standby");
         }
         final Progress progress = new Progress(System.out);
+        int exitCode = 0;
         if (null == standby && HostRestorer.isMeant(instance()))
         {
             HostRestorer.ofThisHost(progress).promote(options.before());
         }
         else if (null == standby)
         {
-            promoteLocal(instance(), options.before(), progress);
+            exitCode = promoteLocal(instance(), options.before(), progress);
         }
         else
         {
@@ -80,11 +81,11 @@ public final class PromoteCommand extends InstanceCommand
                 " --node FILE");
         }
         progress.say("before you open: " + OpenCommand.OLD_SITE);
-        return 0;
+        return exitCode;
     }
 
     /** The new nodes take the old ones' ports, so there is no old site to watch, and the standby starts anew. */
-    private static void promoteLocal(final Instance instance, final LogPoint before, final Progress progress)
+    private static int promoteLocal(final Instance instance, final LogPoint before, final Progress progress)
     {
         instance.settings();
         if (!instance.hasStandby())
@@ -104,7 +105,7 @@ public final class PromoteCommand extends InstanceCommand
         });
         progress.say("the standby is promoted; if this command fails from here on, resume with: " +
             instance.command("restore " + ShellQuoter.of(replica.toString()) + RestoreOptions.typed(before)));
-        new LocalRestore(sources, instance, progress).run(replica, before, List.of());
+        return new LocalRestore(sources, instance, progress).run(replica, before, List.of(), false);
     }
 
     private static void runPromoter(final LogPoint before, final Path... arguments)

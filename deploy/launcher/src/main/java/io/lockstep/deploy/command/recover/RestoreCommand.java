@@ -1,8 +1,12 @@
 package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.command.InstanceCommand;
+import io.lockstep.deploy.hosts.ClusterDeployment;
 import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.ClusterRestorer;
 import io.lockstep.deploy.hosts.HostRestorer;
+import io.lockstep.deploy.hosts.RestoreProcedure;
+import io.lockstep.deploy.hosts.RestoreProcedure.Goal;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.CommandFailure;
@@ -10,6 +14,7 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.ShellQuoter;
+import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.deploy.restore.GatewayModelMover;
 import io.lockstep.deploy.restore.NodeInstaller;
 import io.lockstep.deploy.restore.ProcessProperties;
@@ -17,11 +22,14 @@ import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.settings.Rule;
+import io.lockstep.util.Threads;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The {@code restore} command: all steps for a local instance or an installed host, or a single step. */
+/** The {@code restore} command: all steps for a local instance, a cluster or one of its hosts, or a single step. */
 @Command(
     name = "restore",
     sortOptions = false,
@@ -37,25 +45,29 @@ import java.util.stream.Stream;
         "lacks. The earlier data is set aside, not deleted. After a crash, run the same command again.",
     footer = {
         "",
-        "On installed hosts, run it as root, on all at the same time, and then open:",
+        "With the --dir of cluster init, it restores all hosts over ssh. FOLDER is then",
+        "a path on one of them.",
+        "",
+        "Without ssh, run it as root on all hosts at the same time, and then open:",
         "  restore BACKUP      on one host; it prints the commands for the others",
         "  restore PREPARED    on each other node, and on the first bridge",
         "  restore --id ID     on each other host",
         "",
-        "Without bundles, stop gateways and feeds, then bridges, then nodes.",
-        "Run these steps in order:",
+        "Without bundles, take these steps in order:",
         "  restore BACKUP --into PREPARED    once; copy PREPARED to each machine",
+        "  stop gateways and feeds, then bridges, then nodes",
         "  restore PREPARED --node FILE      for each node; then start the nodes",
-        "  restore PREPARED --bridge FILE    for one bridge; then start it",
-        "  restore PREPARED --gateway FILE   for each gateway; leave it stopped",
-        "",
-        "Afterwards: loss apply, start the gateways and feeds, and open.",
+        "  restore PREPARED --bridge FILE    for one bridge",
+        "  loss apply                        there; then start that bridge",
+        "  restore PREPARED --gateway FILE   for each gateway",
+        "  start the gateways and feeds, and open",
         "",
         "Exit codes: 0 done, 1 failure, 2 usage error, 3 corrections are open."})
 public final class RestoreCommand extends InstanceCommand
 {
     private static final long GATEWAY_PORT = 3001;
     private static final long BRIDGE_PORT = 3011;
+    private static final String BRIDGE_FILES = " --config FILE --key-file FILE";
 
     @Option(names = "--into", paramLabel = "PREPARED",
         description = "Only write a closed copy of the backup into this new directory.")
@@ -78,15 +90,29 @@ public final class RestoreCommand extends InstanceCommand
     private RestoreOptions options;
 
     @Option(names = "--id", paramLabel = "ID",
-        description = "Instead of FOLDER, on an installed host that has neither a node nor the first bridge.")
+        description = "Instead of FOLDER, on an installed host that has neither a node nor the first bridge. With " +
+            "the --dir of a cluster: start the further bridges.")
     private String id;
 
     @Option(names = "--old-data", paramLabel = "DIR",
         description = "Also list the lost changes in this copy of an old node's or standby's data.dir.")
     private List<Path> oldData = new ArrayList<>();
 
-    @Option(names = "--review", description = "On the first bridge's host: stop before the corrections are applied.")
+    @Option(names = "--review",
+        description = "Stop before the corrections are applied. Of the hosts, only the first bridge's takes it.")
     private boolean isReview;
+
+    @Option(names = "--host", paramLabel = "NAME",
+        description = "With the --dir of a cluster: the host whose FOLDER is meant, if several have one.")
+    private String sourceHost;
+
+    @Option(names = "--without-host", paramLabel = "NAME",
+        description = "With the --dir of a cluster: leave out a host that is down.")
+    private List<String> leftOut = new ArrayList<>();
+
+    /** Set by the operator's machine. */
+    @Option(names = ClusterRestorer.UNTIL, hidden = true)
+    private Goal until;
 
     @Parameters(paramLabel = "FOLDER", arity = "0..1",
         description = "A backup, a stopped node's data.dir, or a prepared backup. On an installed host, - reads a " +
@@ -108,21 +134,31 @@ public final class RestoreCommand extends InstanceCommand
     @Override
     public Integer call()
     {
-        requireAtMostOne("--dir", "--into", "--node", "--bridge", "--gateway", "--id");
+        requireAtMostOne("--dir", "--into", "--node", "--bridge", "--gateway");
+        requireAtMostOne("--id", "--into", "--node", "--bridge", "--gateway", "--host");
+        requireAtMostOne("--review", "--into", "--node", "--bridge", "--gateway");
         requireAtMostOne("--before", "--node", "--bridge", "--gateway", "--id");
         requireAtMostOne("--old-data", "--into", "--node", "--gateway");
-        final boolean isHost =
-            Stream.of(into, node, bridge, gateway).allMatch(Objects::isNull) && HostRestorer.isMeant(instance());
+        final boolean isWhole = Stream.of(into, node, bridge, gateway).allMatch(Objects::isNull);
+        final boolean isHost = isWhole && HostRestorer.isMeant(instance());
         require(null == id != (null == folder), null == id ? "FOLDER: is missing" : "--id: cannot be used with FOLDER");
-        require(isHost || null == id && !isReview, (isReview ? "--review" : "--id") + ": is for a host with a bundle");
         require(null == id || id.matches("[\\dT-]{19}Z-\\p{XDigit}{8}"),
             "--id: must be like 2026-03-02T00-12-30Z-5f3a9c01, not " + id);
+        final Progress progress = new Progress(System.out);
+        if (isWhole && !isHost && !ClusterProcess.in(instance().dir()).isEmpty() &&
+            deployment() instanceof ClusterDeployment cluster)
+        {
+            return restoreCluster(cluster, progress);
+        }
+        require(null == sourceHost && leftOut.isEmpty(),
+            (null == sourceHost ? "--without-host" : "--host") + ": needs the --dir of cluster init");
+        require(isHost || null == id && null == until,
+            (null == id ? ClusterRestorer.UNTIL : "--id") + ": is for a host with a bundle");
         final boolean isPiped = isHost && Path.of("-").equals(folder);
         require(null == folder || isPiped || Files.isDirectory(folder), "FOLDER: " + folder + " is not a directory");
         require(null == options.before() || !isPiped && !PreparedBackup.isPrepared(folder),
             "--before: cannot be used with a prepared backup");
         LossCommand.requireOldData(oldData);
-        final Progress progress = new Progress(System.out);
         if (isHost)
         {
             return restoreHost(HostRestorer.ofThisHost(progress), isPiped);
@@ -146,14 +182,10 @@ public final class RestoreCommand extends InstanceCommand
         {
             restoreGateway(prepared().manifest(), new ProcessProperties(gateway), progress);
         }
-        else if (!ClusterProcess.in(instance().dir()).isEmpty())
-        {
-            throw new CommandFailure("run this command with sudo on the host that has the backup, because each host " +
-                "replaces its own data. It prints the commands for the other hosts");
-        }
         else
         {
-            new LocalRestore(SourceTree.find(), instance(), progress).run(folder, options.before(), oldData);
+            return new LocalRestore(SourceTree.find(), instance(), progress)
+                .run(folder, options.before(), oldData, isReview);
         }
         return 0;
     }
@@ -168,16 +200,84 @@ public final class RestoreCommand extends InstanceCommand
         }
     }
 
-    private int restoreHost(final HostRestorer host, final boolean isPiped)
+    private int restoreCluster(final ClusterDeployment cluster, final Progress progress)
     {
+        requireAtMostOne("--id", "--old-data");
+        requireAtMostOne("--id", "--review");
+        final ClusterRestorer restorer = new ClusterRestorer(cluster.processes(), leftOut, cluster::onHostOf, progress);
         if (null != id)
         {
-            return host.restore(id, null, oldData, isReview);
+            return restorer.resume(id, Goal.DONE).exitCode();
         }
+        final ClusterRestorer.Result result = restorer.restore(
+            new ClusterRestorer.Request(folder, sourceHost, options.before(), oldData),
+            isReview ? Goal.RECORDED : Goal.SERVING);
+        if (isReview)
+        {
+            progress.say(RestoreProcedure.REVIEW_ADVICE);
+            return result.exitCode();
+        }
+        progress.say("restore " + result.id() + " is done, and the exchange is closed. Next:");
+        if (0 != result.exitCode())
+        {
+            progress.say("  " + instance().command("loss status") + "    lists the open corrections");
+        }
+        progress.say("  " + instance().command("open"));
+        if (restorer.hasFurtherBridges())
+        {
+            progress.say("  " + instance().command("restore --id " + result.id()) + "    starts the other bridges");
+        }
+        leftOut.forEach((host) -> progress.say("keep " + host + " away from the nodes until it has had this restore"));
+        return result.exitCode();
+    }
+
+    private int restoreHost(final HostRestorer host, final boolean isPiped)
+    {
+        if (!host.isRecorder() && (isReview || !oldData.isEmpty()))
+        {
+            throw new UsageFailure((isReview ? "--review" : "--old-data") + ": is only for the first bridge's host");
+        }
+        if (null != until && !isPiped)
+        {
+            exitAtEndOfInput();
+        }
+        final Goal goal = Objects.requireNonNullElse(until, isReview ? Goal.RECORDED : Goal.DONE);
+        if (null != id)
+        {
+            return host.restore(id, null, oldData, goal);
+        }
+        final PreparedBackup prepared = isPiped ? host.receive() : prepareOn(host);
+        if (Goal.PREPARED == goal)
+        {
+            System.out.println(ClusterRestorer.report(prepared));
+            return 0;
+        }
+        return host.restore(prepared.manifest().id(), prepared.folder(), oldData, goal);
+    }
+
+    private PreparedBackup prepareOn(final HostRestorer host)
+    {
         final Path source = folder.toAbsolutePath().normalize();
-        final PreparedBackup prepared = isPiped ? host.receive() :
-            PreparedBackup.isPrepared(source) ? PreparedBackup.open(source) : host.prepare(source, options.before());
-        return host.restore(prepared.manifest().id(), prepared.folder(), oldData, isReview);
+        if (PreparedBackup.isPrepared(source))
+        {
+            return PreparedBackup.open(source);
+        }
+        final PreparedBackup prepared = host.prepare(source, options.before());
+        if (null == until)
+        {
+            host.announce(prepared);
+        }
+        return prepared;
+    }
+
+    /** Without a terminal, sshd sends no signal. A command that outlived its connection would race its repetition. */
+    private static void exitAtEndOfInput()
+    {
+        Threads.daemon("hang-up", () ->
+        {
+            UncheckedIo.run(() -> System.in.transferTo(OutputStream.nullOutputStream()));
+            System.exit(1);
+        }).start();
     }
 
     private PreparedBackup prepared()
@@ -209,7 +309,8 @@ public final class RestoreCommand extends InstanceCommand
                 "; first run for each: " + step(folder, "--node"));
         }
         BridgeRestore.run(properties, new PreparedBackup(folder, manifest), true, oldData, progress);
-        options.advise(progress, "Next: start the bridge, and run for each gateway: " + step(folder, "--gateway"));
+        options.advise(progress, "Next: run " + LauncherScript.command() + " loss apply" + BRIDGE_FILES +
+            ". Then start the bridge, and run for each gateway: " + step(folder, "--gateway"));
     }
 
     private void restoreGateway(
@@ -218,10 +319,8 @@ public final class RestoreCommand extends InstanceCommand
         properties.requireStopped("gateway", GATEWAY_PORT);
         GatewayModelMover.setAside(GatewayModelMover.modelFile(properties), manifest.id(), progress);
         // Until the corrections are applied, a gateway would serve keys that were revoked after the backup.
-        final String files = " --config FILE --key-file FILE";
-        progress.say("Next: do the same for the other gateways, and leave all stopped. Run on the bridge's machine: " +
-            LauncherScript.command() + " loss apply" + files + ". Then start the gateways and feeds, and run: " +
-            LauncherScript.command() + " open" + files);
+        progress.say("Next: do the same for the other gateways. Once loss apply has run, start the gateways and " +
+            "feeds, and run on the bridge's machine: " + LauncherScript.command() + " open" + BRIDGE_FILES);
     }
 
     private static String step(final Path prepared, final String option)
