@@ -1,6 +1,10 @@
 package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.hosts.ClusterDeployment;
+import io.lockstep.deploy.hosts.ClusterProcess;
+import io.lockstep.deploy.hosts.Deployment;
+import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.CommandFailure;
@@ -8,6 +12,7 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.preflight.Preflight;
 import io.lockstep.preflight.ProcessPlan.Role;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.File;
@@ -17,12 +22,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Has each role's own program check its configuration, because only that program knows the file's keys. */
 @Command(
@@ -44,27 +53,76 @@ public final class PreflightCommand extends BaseCommand implements Callable<Inte
         description = "The role's properties file. Default: /etc/lockstep/ROLE.properties")
     private Path file;
 
+    @Option(names = "--dir", paramLabel = "DIR",
+        description = "Check each host of this directory of cluster init, over ssh, or each process of this instance.")
+    private Path dir;
+
     @Override
     public Integer call()
     {
-        final List<Role> roles = null == roleName ?
-            enabledRoles(INSTALLED.resolve("host.properties"), PreflightCommand::hasEnabledUnit) :
-            Arrays.stream(Role.values()).filter((role) -> name(role).equals(roleName)).toList();
-        if (roles.isEmpty())
+        final List<Role> named = Arrays.stream(Role.values())
+            .filter((role) -> null == roleName || name(role).equals(roleName)).toList();
+        require(!named.isEmpty(), "ROLE: must be node, gateway, bridge, feed or standby, not " + roleName);
+        if (null != dir)
         {
-            throw usageError(null == roleName ?
-                "no role is enabled on this host; name one, as in: lockstep preflight node [CONFIG]" :
-                "ROLE: must be node, gateway, bridge, feed or standby, not " + roleName);
+            final Instance instance = new Instance(dir);
+            return Deployment.of(instance) instanceof ClusterDeployment cluster ?
+                checkHosts(cluster) : checkInstance(instance, named);
         }
+
+        final List<Role> roles = null == roleName ?
+            enabledRoles(INSTALLED.resolve("host.properties"), PreflightCommand::hasEnabledUnit) : named;
+        require(!roles.isEmpty(), "no role is enabled on this host; name one, as in: lockstep preflight node [CONFIG]");
         boolean hasFailed = false;
         for (final Role role : roles)
         {
-            final Path config = null == file ? INSTALLED.resolve(name(role) + ".properties") : file.toAbsolutePath();
-            out().println(name(role) + ", " + config);
-            out().flush();
-            hasFailed |= 0 != Foreground.run("the check of the " + name(role), check(role, config), TIMEOUT_MS);
+            hasFailed |= fails(role, null == file ? INSTALLED.resolve(name(role) + ".properties") : file);
         }
         return hasFailed ? Preflight.EXIT_FAILED : 0;
+    }
+
+    /** A host that ssh does not reach has failed its check. */
+    private int checkHosts(final ClusterDeployment cluster)
+    {
+        final Map<String, ClusterProcess> hosts = new LinkedHashMap<>();
+        cluster.processes().stream().filter((it) -> null == roleName || it.role().word().equals(roleName))
+            .forEach((process) -> hosts.putIfAbsent(process.host(), process));
+        require(!hosts.isEmpty(), "ROLE: the cluster has no " + roleName);
+        final List<String> command =
+            Stream.of("lockstep", "preflight", roleName, file).filter(Objects::nonNull).map(Object::toString).toList();
+        final List<String> failed = new ArrayList<>();
+        hosts.forEach((host, process) ->
+        {
+            out().println("on " + host + ":");
+            out().flush();
+            if (0 != Foreground.attached("ssh", cluster.onHostOf(process, command)))
+            {
+                failed.add(host);
+            }
+        });
+        out().println(failed.isEmpty() ? "every host has passed" : "FAILED on " + String.join(", ", failed));
+        return failed.isEmpty() ? 0 : Preflight.EXIT_FAILED;
+    }
+
+    /** {@code up} writes a process's configuration when it starts that process. */
+    private int checkInstance(final Instance instance, final List<Role> roles)
+    {
+        require(null == file, "CONFIG: cannot be used with the --dir of up");
+        require(instance.exists(), "--dir: must be the directory of up or of cluster init, not " + instance.dir());
+        final List<Boolean> failures = new ArrayList<>();
+        roles.forEach((role) -> instance.processNames().stream().filter((name) -> name.startsWith(name(role)))
+            .map((name) -> instance.config(name + ".properties")).filter(Files::exists)
+            .forEach((config) -> failures.add(fails(role, config))));
+        require(!failures.isEmpty(), "--dir: no " + Objects.requireNonNullElse(roleName, "process") + " has run in " +
+            instance.dir());
+        return failures.contains(true) ? Preflight.EXIT_FAILED : 0;
+    }
+
+    private boolean fails(final Role role, final Path config)
+    {
+        out().println(name(role) + ", " + config.toAbsolutePath());
+        out().flush();
+        return 0 != Foreground.run("the check of the " + name(role), check(role, config.toAbsolutePath()), TIMEOUT_MS);
     }
 
     /** The roles that the host's description names, or without one, those whose units are enabled. */
