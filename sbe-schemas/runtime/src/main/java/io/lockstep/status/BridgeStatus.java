@@ -68,6 +68,18 @@ public record BridgeStatus(Map<String, Object> fields)
             Objects.toString(stage.get("error"), ""));
     }
 
+    /** The name of the sink that writes a shard of the CQL store. Shards count from 1. */
+    public static String cqlShard(final int number)
+    {
+        return 1 == number ? CQL : CQL + "-" + number;
+    }
+
+    /** The sinks of a store: {@link #KAFKA} has one, and {@link #CQL} one for each shard. */
+    public List<String> sinksOf(final String store)
+    {
+        return fields.keySet().stream().filter((name) -> name.equals(store) || name.startsWith(store + "-")).toList();
+    }
+
     /** Whether only an operator can make the bridge ready. A sink's state takes precedence over the consumer's. */
     public boolean needsOperator()
     {

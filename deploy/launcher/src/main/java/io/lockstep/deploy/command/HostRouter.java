@@ -21,7 +21,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -143,7 +145,8 @@ public final class HostRouter implements IExecutionStrategy
             case FIRST -> candidates.subList(0, 1);
             case READY -> first(candidates, SystemStatus.Entry::ready);
             case EACH -> candidates;
-            case WRITER -> writer(candidates, command.matchedPositional(0).originalStringValues().get(0));
+            case WRITERS -> ofShards(candidates, command, (state) -> BridgeStatus.State.STANDBY != state);
+            case HALTED -> ofShards(candidates, command, BridgeStatus.State.HALTED::equals);
             case CQL_WRITER -> writer(candidates, BridgeStatus.CQL);
             case KAFKA_WRITER -> writer(candidates, BridgeStatus.KAFKA);
         };
@@ -153,7 +156,30 @@ public final class HostRouter implements IExecutionStrategy
     private static List<ClusterProcess> writer(final List<ClusterProcess> bridges, final String sink)
     {
         return first(bridges, (bridge) -> bridge.bridge().hasAnswered() &&
-            BridgeStatus.State.STANDBY != bridge.bridge().stage(sink.toLowerCase(Locale.ROOT)).state());
+            BridgeStatus.State.STANDBY != bridge.bridge().stage(sink).state());
+    }
+
+    /** For each shard that the command means, the first bridge at which it fits. If none does, the first bridge. */
+    private static List<ClusterProcess> ofShards(
+        final List<ClusterProcess> bridges, final ParseResult command, final Predicate<BridgeStatus.State> fits)
+    {
+        final String store = command.matchedPositional(0).originalStringValues().get(0).toLowerCase(Locale.ROOT);
+        final Integer shard = command.matchedOptionValue("--shard", null);
+        final List<SystemStatus.Entry> entries = ClusterPoller.poll(bridges).entries();
+        final Map<String, ClusterProcess> bySink = new TreeMap<>();
+        for (int i = 0; i < bridges.size(); i++)
+        {
+            final BridgeStatus status = entries.get(i).bridge();
+            for (final String sink : status.sinksOf(store))
+            {
+                if ((null == shard || sink.equals(BridgeStatus.cqlShard(shard))) &&
+                    fits.test(status.stage(sink).state()))
+                {
+                    bySink.putIfAbsent(sink, bridges.get(i));
+                }
+            }
+        }
+        return bySink.isEmpty() ? bridges.subList(0, 1) : bridges.stream().filter(bySink::containsValue).toList();
     }
 
     /** The first process that fits, or else the first of all. */

@@ -19,8 +19,11 @@ public @interface RunsOnHost
         /** The first whose process is ready. */
         READY,
         EACH,
-        /** The bridge that writes to the store which is the command's first parameter. */
-        WRITER,
+        /** The bridges that write a shard of the store which is the command's first parameter. */
+        WRITERS,
+        /** Those at which a shard of that store has halted. */
+        HALTED,
+        /** The bridge that writes the first shard. */
         CQL_WRITER,
         KAFKA_WRITER
     }

@@ -22,10 +22,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The {@code settlement} command: pauses, resumes, resets or rebuilds the bridge's Kafka and CQL sinks. */
 @Command(
@@ -37,6 +41,7 @@ public final class SettlementCommand extends BaseCommand
     private static final String KAFKA = "kafka";
     private static final String CQL = "cql";
     private static final String CONTROL_FILES = "the bridge takes requests as files in its journal.dir";
+    private static final long MAX_SHARDS = 64;
     private static final long BRIDGE_PORT = 3011;
     private static final long PAUSED_WITHIN_MS = TimeUnit.SECONDS.toMillis(60);
     private static final long CONNECTED_WITHIN_MS = TimeUnit.SECONDS.toMillis(30);
@@ -54,15 +59,17 @@ public final class SettlementCommand extends BaseCommand
     }
 
     /** A bridge on this machine. */
-    private record Bridge(String name, SinkControlClient requests, Endpoint status, String statusCommand)
+    private record Bridge(String name, SinkControlClient requests, Endpoint status, String statusCommand, int shards)
     {
         static Bridge of(final BridgeOption option)
         {
             if (option.deployment() instanceof LocalDeployment local)
             {
                 final Instance instance = local.instance();
+                final Path file = instance.config("bridge.properties");
                 return new Bridge(instance.dir().toString(), new SinkControlClient(instance),
-                    new Endpoint("127.0.0.1", instance.settings().ports().bridge()), option.statusCommand());
+                    new Endpoint("127.0.0.1", instance.settings().ports().bridge()), option.statusCommand(),
+                    Files.exists(file) ? shardsOf(new ProcessProperties(file)) : 1);
             }
             final ProcessProperties settings = new ProcessProperties(option.file());
             final Path journal = settings.get("journal.dir", Rule.path());
@@ -71,7 +78,12 @@ public final class SettlementCommand extends BaseCommand
             final long port = settings.find("http.port", Rule.number(0, 65_535, "")).orElse(BRIDGE_PORT);
             return new Bridge(settings.file().toString(),
                 new SinkControlClient(settings.requireOwn("journal.dir", journal.toAbsolutePath())),
-                new Endpoint(host, (int)port), option.statusCommand());
+                new Endpoint(host, (int)port), option.statusCommand(), shardsOf(settings));
+        }
+
+        private static int shardsOf(final ProcessProperties settings)
+        {
+            return settings.find("cql.ranges", Rule.number(1, MAX_SHARDS, "shards")).orElse(1L).intValue();
         }
 
         Stage stage(final String sink)
@@ -87,6 +99,13 @@ public final class SettlementCommand extends BaseCommand
         private boolean given;
     }
 
+    /** Picocli mixin for {@code --shard}. */
+    static final class Shard
+    {
+        @Option(names = "--shard", paramLabel = "N", description = "Only this shard of cql, from 1. Default: all")
+        private Integer number;
+    }
+
     @Command(name = "pause", mixinStandardHelpOptions = true,
         description = "Stop writing to a store until it is resumed. The pause survives restarts of the bridge.")
     @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.EACH, writesData = true)
@@ -94,13 +113,15 @@ public final class SettlementCommand extends BaseCommand
         @Mixin final BridgeOption option,
         @Parameters(paramLabel = "kafka|cql") final Store store,
         @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "by an operator",
-            description = "Shown in the status. Default: ${DEFAULT-VALUE}") final String reason)
+            description = "Shown in the status. Default: ${DEFAULT-VALUE}") final String reason,
+        @Mixin final Shard shard)
     {
         final Bridge bridge = Bridge.of(option);
-        bridge.requests.give(store.word(), "pause", reason);
-        final boolean paused =
-            Await.until(PAUSED_WITHIN_MS, () -> State.PAUSED == bridge.stage(store.word()).state());
-        report(bridge, store.word(), paused);
+        final List<String> sinks = sinks(bridge, store, shard);
+        sinks.forEach((sink) -> bridge.requests.give(sink, "pause", reason));
+        final Predicate<String> isPaused = (sink) -> State.PAUSED == bridge.stage(sink).state();
+        final boolean paused = Await.until(PAUSED_WITHIN_MS, () -> sinks.stream().allMatch(isPaused));
+        sinks.forEach((sink) -> report(bridge, sink, paused || isPaused.test(sink)));
         return paused ? 0 : 1;
     }
 
@@ -108,27 +129,37 @@ public final class SettlementCommand extends BaseCommand
         description = "Resume after a pause, or after a halt whose cause is fixed.")
     @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.EACH, writesData = true)
     int resume(
-        @Mixin final BridgeOption option, @Parameters(paramLabel = "kafka|cql") final Store store)
+        @Mixin final BridgeOption option, @Parameters(paramLabel = "kafka|cql") final Store store,
+        @Mixin final Shard shard)
     {
-        return order(Bridge.of(option), store.word(), "resume", "");
+        final Bridge bridge = Bridge.of(option);
+        return order(bridge, sinks(bridge, store, shard), "resume", "");
     }
 
     @Command(name = "reset", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Rewrite all rows after an event, for example after restoring an old database backup. The " +
             "writes are idempotent.")
-    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.WRITER, writesData = true)
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.WRITERS, writesData = true)
     int reset(
         @Mixin final BridgeOption option,
         @Parameters(paramLabel = "cql") final Store store,
         @Option(names = "--to-seq", paramLabel = "N", required = true,
             description = "The last eventSeq whose rows are complete; 0 for none.") final long eventSeq,
+        @Mixin final Shard shard,
         @Mixin final Confirmation confirmation)
     {
         require(Store.CQL == store, "a topic cannot be rewritten from an offset; use rebuild-topic");
         require(eventSeq >= 0, "--to-seq: must be at least 0, not " + eventSeq);
         final Bridge bridge = Bridge.of(option);
+        final List<String> sinks = sinks(bridge, store, shard);
+        // A bridge that stands by would keep the request until it takes over.
+        final List<String> others = sinks.stream()
+            .filter((sink) -> sinks.size() > 1 && State.STANDBY == bridge.stage(sink).state()).toList();
+        require(others.size() < sinks.size(), "this bridge writes no shard; run this command on those that do");
         requireYes(confirmation, "write all rows after event " + eventSeq + " again");
-        bridge.requests.give(CQL, "reset", Long.toString(eventSeq));
+        sinks.stream().filter((sink) -> !others.contains(sink))
+            .forEach((sink) -> bridge.requests.give(sink, "reset", Long.toString(eventSeq)));
+        others.forEach((sink) -> out().println(sink + ": another bridge writes it, and needs this command too"));
         out().println(
             "reset requested; follow its progress with: " + bridge.statusCommand);
         return 0;
@@ -137,21 +168,28 @@ public final class SettlementCommand extends BaseCommand
     @Command(name = "skip", mixinStandardHelpOptions = true, sortOptions = false,
         description = "Skip the event at which a store has halted. The reason is recorded, and verify reports the " +
             "missing data.")
-    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.WRITER, writesData = true)
+    @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.HALTED, writesData = true)
     int skip(
         @Mixin final BridgeOption option,
         @Parameters(paramLabel = "kafka|cql") final Store store,
         @Option(names = "--seq", paramLabel = "N", required = true,
             description = "The eventSeq, as shown by status.") final long eventSeq,
         @Option(names = "--reason", paramLabel = "TEXT", required = true) final String reason,
+        @Mixin final Shard shard,
         @Mixin final Confirmation confirmation)
     {
         final Bridge bridge = Bridge.of(option);
-        final Stage stage = bridge.stage(store.word());
-        require(stage.isHaltedAt(eventSeq), store.word() + " has not halted at event " + eventSeq + ": " + note(stage));
+        final List<String> sinks = sinks(bridge, store, shard);
+        final List<String> halted = sinks.stream().filter((sink) -> bridge.stage(sink).isHaltedAt(eventSeq)).toList();
+        if (halted.isEmpty())
+        {
+            throw usageError(sinks.stream()
+                .map((sink) -> sink + " has not halted at event " + eventSeq + ": " + note(bridge.stage(sink)))
+                .collect(Collectors.joining("; ")));
+        }
         require(!reason.isBlank() && reason.indexOf('\n') < 0, "--reason must be one line of text");
-        requireYes(confirmation, "leave event " + eventSeq + " out of " + store.word() + " permanently");
-        return order(bridge, store.word(), "skip", eventSeq + " " + reason.strip());
+        requireYes(confirmation, "leave event " + eventSeq + " out of " + String.join(", ", halted) + " permanently");
+        return order(bridge, halted, "skip", eventSeq + " " + reason.strip());
     }
 
     @Command(name = "rebuild-db", mixinStandardHelpOptions = true,
@@ -161,7 +199,8 @@ public final class SettlementCommand extends BaseCommand
     {
         final Bridge bridge = Bridge.of(option);
         requireYes(confirmation, "drop the tables of " + bridge.name + " and rebuild them");
-        return order(bridge, CQL, "rebuild", "");
+        // The first shard drops the tables of all.
+        return order(bridge, List.of(CQL), "rebuild", "");
     }
 
     @Command(name = "rebuild-topic", mixinStandardHelpOptions = true, sortOptions = false,
@@ -183,7 +222,7 @@ public final class SettlementCommand extends BaseCommand
                 topic + " cannot be rebuilt from events; expected one of " + String.join(", ", all));
         }
         requireYes(confirmation, "delete " + String.join(", ", wanted) + " and rebuild them");
-        return order(bridge, KAFKA, "rebuild", String.join(" ", wanted));
+        return order(bridge, List.of(KAFKA), "rebuild", String.join(" ", wanted));
     }
 
     private void requireYes(final Confirmation confirmation, final String what)
@@ -200,17 +239,35 @@ public final class SettlementCommand extends BaseCommand
             "not confirmed, so nothing was done; --yes skips the prompt");
     }
 
-    private int order(final Bridge bridge, final String sink, final String order, final String text)
+    private List<String> sinks(final Bridge bridge, final Store store, final Shard shard)
+    {
+        if (null == shard.number)
+        {
+            return Store.KAFKA == store ? List.of(KAFKA) :
+                IntStream.rangeClosed(1, bridge.shards).mapToObj(BridgeStatus::cqlShard).toList();
+        }
+        require(Store.CQL == store, "--shard: only cql has shards");
+        require(shard.number >= 1 && shard.number <= bridge.shards,
+            "--shard: must be from 1 to " + bridge.shards + ", not " + shard.number);
+        return List.of(BridgeStatus.cqlShard(shard.number));
+    }
+
+    private int order(final Bridge bridge, final List<String> sinks, final String order, final String text)
     {
         final SinkControlClient orders = bridge.requests;
-        orders.give(sink, order, text);
-        final boolean isDone = orders.isDone(sink, order);
-        if (isDone)
+        sinks.forEach((sink) -> orders.give(sink, order, text));
+        if (sinks.stream().allMatch((sink) -> orders.isDone(sink, order)))
         {
             // Until the bridge has reconnected to the store, its status still shows the state before the request.
-            Await.until(CONNECTED_WITHIN_MS, () -> bridge.stage(sink).isServed());
+            Await.until(CONNECTED_WITHIN_MS, () -> sinks.stream().allMatch((sink) -> bridge.stage(sink).isServed()));
         }
-        return exitCode(isDone, report(bridge, sink, isDone));
+        int exitCode = 0;
+        for (final String sink : sinks)
+        {
+            final boolean isDone = !orders.isPending(sink, order);
+            exitCode = Math.max(exitCode, exitCode(isDone, report(bridge, sink, isDone)));
+        }
+        return exitCode;
     }
 
     private State report(final Bridge bridge, final String sink, final boolean done)
