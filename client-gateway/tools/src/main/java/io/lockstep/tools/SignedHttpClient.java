@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 
 /**
  * A blocking HTTP client for the gateway. It adds the timestamp and the signature to a request's parameters, which the
@@ -80,10 +81,20 @@ public final class SignedHttpClient
     public SignedHttpClient(
         final URI url, final Duration connectTimeout, final Duration responseTimeout, final Resend resend)
     {
+        this(url, connectTimeout, responseTimeout, resend, null);
+    }
+
+    /** @param tls decides which certificate the gateway may have; null for this JVM's default. */
+    public SignedHttpClient(
+        final URI url, final Duration connectTimeout, final Duration responseTimeout, final Resend resend,
+        final SSLContext tls)
+    {
         this.url = url;
         this.responseTimeout = responseTimeout;
         this.resend = resend;
-        client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout).build();
+        final HttpClient.Builder builder =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
+        client = (null == tls ? builder : builder.sslContext(tls)).build();
     }
 
     /** Sends an unsigned GET. The query may be empty. */

@@ -60,7 +60,13 @@ public final class GatewayJsonClient
 
     public GatewayJsonClient(final URI gateway)
     {
-        http = new SignedHttpClient(gateway, CONNECT_TIMEOUT, RESPONSE_TIMEOUT, SignedHttpClient.Resend.ONCE);
+        this(new GatewayAddress(gateway));
+    }
+
+    public GatewayJsonClient(final GatewayAddress gateway)
+    {
+        http = new SignedHttpClient(
+            gateway.uri(), CONNECT_TIMEOUT, RESPONSE_TIMEOUT, SignedHttpClient.Resend.ONCE, gateway.tls());
     }
 
     /** Sends an unsigned GET. */

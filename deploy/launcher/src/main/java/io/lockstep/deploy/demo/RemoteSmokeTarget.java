@@ -1,6 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.StoreConnector;
@@ -27,13 +28,12 @@ import java.util.stream.Stream;
 /**
  * The smoke test's view of an exchange that runs on other machines. Single-threaded.
  *
- * @param gateway base URL of the gateway.
  * @param processes {@code host:port} of the status server of each node and of the bridge.
  * @param keys gives the API key with a permission.
  * @param stores throws a {@link CommandFailure} if this machine lacks the stores' settings.
  */
 public record RemoteSmokeTarget(
-    URI gateway, List<String> processes, Function<String, ApiKey> keys, Supplier<StoreConnector> stores)
+    GatewayAddress gateway, List<String> processes, Function<String, ApiKey> keys, Supplier<StoreConnector> stores)
     implements SmokeTarget
 {
     /** @param dir has the administrator's and the cashier's API key files. */
@@ -59,7 +59,7 @@ public record RemoteSmokeTarget(
     {
         final Map<String, StatusPageClient.Answer> pages = new LinkedHashMap<>();
         processes.forEach((process) -> pages.put(process, StatusPageClient.get(URI.create("http://" + process), path)));
-        pages.put(gateway.toString(), StatusPageClient.get(gateway, path));
+        pages.put(gateway.uri().toString(), StatusPageClient.get(gateway.uri(), path, gateway::secure));
         return pages;
     }
 

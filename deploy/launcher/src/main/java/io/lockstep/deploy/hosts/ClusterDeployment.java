@@ -1,6 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.StoreConnector;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** An exchange on installed hosts, as one of them or the operator's machine sees it. */
 public abstract sealed class ClusterDeployment implements Deployment permits HostDeployment, OperatorDeployment
@@ -50,6 +53,9 @@ public abstract sealed class ClusterDeployment implements Deployment permits Hos
     abstract Path clientSettings();
 
     abstract void requestSnapshot(ClusterProcess node);
+
+    /** Trusts the certificate that a gateway is configured with, if this machine can read that. */
+    abstract SSLContext tlsOf(ClusterProcess gateway);
 
     /**
      * The reachable processes of a role; at least one.
@@ -112,10 +118,12 @@ public abstract sealed class ClusterDeployment implements Deployment permits Hos
 
     /** The gateway of this host, or else the first. */
     @Override
-    public final URI gateway()
+    public final GatewayAddress gateway()
     {
-        return ClusterProcess.gatewayOf(reachable()).or(() -> ClusterProcess.gatewayOf(processes()))
+        final ClusterProcess gateway = ClusterProcess.gatewayOf(reachable())
+            .or(() -> ClusterProcess.gatewayOf(processes()))
             .orElseThrow(() -> elsewhere(Role.GATEWAY, "this host's settings name no gateway"));
+        return new GatewayAddress(gateway.uri(), "https".equals(gateway.uri().getScheme()) ? tlsOf(gateway) : null);
     }
 
     @Override
@@ -147,6 +155,13 @@ public abstract sealed class ClusterDeployment implements Deployment permits Hos
             throw new CommandFailure("this machine has no route to the node at " + node.host() +
                 (cluster.tunnels().isEmpty() ? "" : "; bring up its WireGuard tunnel"), ex);
         }
+    }
+
+    static SSLContext pinning(final Path file)
+    {
+        return PinnedCertificateChecker.context(
+            Files.isReadable(file) ? UncheckedIo.get(() -> Files.readString(file, ISO_8859_1)) : "",
+            file.toString());
     }
 
     /** A file that only this user can read, and that lasts as long as the command. */

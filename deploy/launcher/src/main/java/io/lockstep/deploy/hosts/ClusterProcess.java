@@ -16,6 +16,8 @@ import java.util.Optional;
  */
 public record ClusterProcess(Role role, int index, String host, URI uri)
 {
+    static final String CERTIFICATE_KEY = "http.tls.certificate.file";
+
     /** All processes of a description, nodes first. */
     public static List<ClusterProcess> of(final ClusterDescription cluster)
     {
@@ -35,16 +37,15 @@ public record ClusterProcess(Role role, int index, String host, URI uri)
         return ClusterDescription.in(dir).map(ClusterProcess::of).orElse(List.of());
     }
 
-    /** The address of the first gateway, if there is one. */
-    public static Optional<URI> gatewayOf(final List<ClusterProcess> processes)
+    /** The first gateway, if there is one. */
+    public static Optional<ClusterProcess> gatewayOf(final List<ClusterProcess> processes)
     {
-        return processes.stream().filter((process) -> Role.GATEWAY == process.role).findFirst()
-            .map(ClusterProcess::uri);
+        return processes.stream().filter((process) -> Role.GATEWAY == process.role).findFirst();
     }
 
     static URI uri(final Role role, final String address, final Map<String, String> settings)
     {
-        return URI.create((settings.getOrDefault("http.tls.certificate.file", "").isEmpty() ? "http://" : "https://") +
+        return URI.create((settings.getOrDefault(CERTIFICATE_KEY, "").isEmpty() ? "http://" : "https://") +
             address + ":" + settings.getOrDefault("http.port", Integer.toString(role.httpPort)));
     }
 

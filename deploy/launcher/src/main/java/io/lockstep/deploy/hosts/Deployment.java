@@ -1,12 +1,12 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 
-import java.net.URI;
 import java.nio.file.Path;
 
 /**
@@ -40,7 +40,7 @@ public sealed interface Deployment permits LocalDeployment, ClusterDeployment
 
     BlockingClient connectAsAdmin();
 
-    URI gateway();
+    GatewayAddress gateway();
 
     /** Whether this machine has the initial API keys of {@link #apiKey}. */
     boolean hasApiKeys();

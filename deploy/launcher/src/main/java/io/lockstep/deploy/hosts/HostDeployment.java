@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /** The cluster of this installed host. The host has the keys of its own roles only, and no login on the others. */
 public final class HostDeployment extends ClusterDeployment
@@ -184,6 +185,13 @@ public final class HostDeployment extends ClusterDeployment
         {
             throw new CommandFailure("cannot create " + file + ": " + SettingsException.reason(file, ex), ex);
         }
+    }
+
+    @Override
+    SSLContext tlsOf(final ClusterProcess gateway)
+    {
+        final String file = has(Role.GATEWAY) ? host.settings(Role.GATEWAY).get(ClusterProcess.CERTIFICATE_KEY) : null;
+        return null == file ? PinnedCertificateChecker.context("", gateway.host()) : pinning(at(file));
     }
 
     private boolean has(final Role role)

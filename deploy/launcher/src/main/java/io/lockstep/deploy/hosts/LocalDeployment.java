@@ -1,6 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.cluster.ClusterClients;
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.StoreConnector;
@@ -53,9 +54,9 @@ public record LocalDeployment(Instance instance) implements Deployment
     }
 
     @Override
-    public URI gateway()
+    public GatewayAddress gateway()
     {
-        return URI.create("http://127.0.0.1:" + instance.settings().ports().gateway());
+        return new GatewayAddress(URI.create("http://127.0.0.1:" + instance.settings().ports().gateway()));
     }
 
     @Override

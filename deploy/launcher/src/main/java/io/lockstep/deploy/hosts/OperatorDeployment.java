@@ -2,15 +2,20 @@ package io.lockstep.deploy.hosts;
 
 import io.aeron.CommonContext;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ShellQuoter;
 import io.lockstep.tools.ApiKey;
+import io.lockstep.util.UncheckedIo;
 
+import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 
 /**
  * The cluster of a directory of {@code cluster init}. The directory has all keys, so clients run on this machine. What
@@ -72,6 +77,25 @@ final class OperatorDeployment extends ClusterDeployment
     {
         final Path copy = instance.principalsFile().resolveSibling(path.substring(path.lastIndexOf('/') + 1));
         return path.equals(HostFiles.ETC + copy.getFileName()) && Files.exists(copy) ? copy.toString() : path;
+    }
+
+    /** A certificate that the directory lacks is renewed on the host, as by an ACME client. */
+    @Override
+    SSLContext tlsOf(final ClusterProcess gateway)
+    {
+        final String file = RoleSettings.of(cluster, gateway.host(), Role.GATEWAY).get(ClusterProcess.CERTIFICATE_KEY);
+        if (!file.equals(ownCopyOf(file)))
+        {
+            return pinning(Path.of(ownCopyOf(file)));
+        }
+        // The file may hold the private key too, which must stay there.
+        final Path copy = temporaryFile("");
+        Foreground.run("ssh", new ProcessBuilder(
+            onHostOf(gateway, List.of("sed", "-n", "/^-----BEGIN CERTIFICATE/,/^-----END/p", file)))
+            .redirectInput(new File("/dev/null")).redirectOutput(copy.toFile())
+            .redirectError(ProcessBuilder.Redirect.INHERIT), Await.TIMEOUT_MS);
+        return PinnedCertificateChecker.context(
+            UncheckedIo.get(() -> Files.readString(copy, StandardCharsets.ISO_8859_1)), gateway.host() + ":" + file);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.hosts;
 
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.hosts.SecretRotator.Round;
 import io.lockstep.deploy.instance.Credentials;
@@ -179,16 +180,16 @@ final class StaffKeyRotator
     {
         if (HttpURLConnection.HTTP_OK != reply.code())
         {
-            throw new CommandFailure("cannot read the staff's API keys at " + url() + ": " + reply.body() +
-                "\nThe gateway must be ready. With TLS, cluster rotate needs the certificate's name as --url");
+            throw new CommandFailure("cannot read the staff's API keys at " + url().uri() + ": " + reply.body() +
+                "\nThe gateway must be ready. The --url of cluster rotate names another");
         }
         return reply.list().stream().map(Json::asObject).filter((item) -> value.equals(item.get(field))).findAny();
     }
 
-    private URI url()
+    private GatewayAddress url()
     {
-        return Optional.ofNullable(state.get(URL)).map(URI::create)
-            .or(() -> ClusterProcess.gatewayOf(ClusterProcess.of(cluster()))).orElseThrow();
+        return Optional.ofNullable(state.get(URL)).map(URI::create).map(GatewayAddress::new)
+            .orElseGet(() -> Deployment.of(instance).gateway());
     }
 
     private ClusterDescription cluster()

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.tools.ApiKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +49,8 @@ class SmokeScenarioTest
         try
         {
             final URI uri = URI.create("http://127.0.0.1:" + gateway.getAddress().getPort());
-            new SmokeScenario(checks, new RemoteSmokeTarget(uri, List.of(), RemoteSmokeTarget.keysIn(keys), null))
+            new SmokeScenario(checks, new RemoteSmokeTarget(
+                new GatewayAddress(uri), List.of(), RemoteSmokeTarget.keysIn(keys), null))
                 .run();
         }
         finally

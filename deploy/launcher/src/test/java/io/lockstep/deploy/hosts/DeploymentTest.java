@@ -1,8 +1,13 @@
 package io.lockstep.deploy.hosts;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.lockstep.deploy.Lockstep;
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.command.HostRouter;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.ServerIdentity;
+import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.net.StatusServer;
 import io.lockstep.tools.ApiKey;
@@ -16,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,13 +93,53 @@ class DeploymentTest
         assertEquals("a.engine.outputs", Deployment.of(exchange).stores().topic("engine.outputs"));
     }
 
-    /** The second bridge writes to the database, and the first to Kafka. */
+    @ParameterizedTest
+    @CsvSource({"own, 0, fenced", "other, 1, is not the one in"})
+    void shouldTrustTheGatewaysOwnCertificateAtItsPrivateAddress(
+        final String served, final int exitCode, final String output) throws Exception
+    {
+        final List<String> names = List.of("exchange.example.com");
+        Files.writeString(exchange.principalsFile().resolveSibling("chain.pem"),
+            ServerIdentity.readOrIssue(dir.resolve("own"), names).serverPem());
+        final HttpsServer gateway = HttpsServer.create(new InetSocketAddress("127.0.0.20", 0), 0);
+        gateway.setHttpsConfigurator(
+            new HttpsConfigurator(ServerIdentity.readOrIssue(dir.resolve(served), names).tlsContext()));
+        gateway.createContext("/", (request) ->
+        {
+            request.sendResponseHeaders(200, 0);
+            request.getResponseBody().write("{\"fenced\":true}".getBytes(StandardCharsets.US_ASCII));
+            request.close();
+        });
+        moveToLoopback("set.gateway.http.port=" + gateway.getAddress().getPort() + "\n" +
+            "set.gateway.http.tls.certificate.file=/etc/lockstep/chain.pem\n" +
+            "set.gateway.http.tls.key.file=/etc/lockstep/chain.pem\n");
+        final StringWriter text = new StringWriter();
+        gateway.start();
+        try
+        {
+            assertEquals(exitCode, Lockstep.commandLine("admin").setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text)).execute("admin", "site", "--dir", exchange.dir().toString()), "" + text);
+            assertTrue(text.toString().contains(output), text::toString);
+
+            // The command smoke reads the status pages with another client.
+            final GatewayAddress address = Deployment.of(exchange).gateway();
+            assertEquals(0 == exitCode ? 200 : 0, StatusPageClient.get(address.uri(), "/", address::secure).code());
+        }
+        finally
+        {
+            gateway.stop(0);
+        }
+    }
+
+    /** The first bridge writes to Kafka, and has halted in the second shard. The second writes the first shard. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         settlement pause cql --dir DIR --reason a;b | 30 31 | lockstep settlement pause cql --reason 'a;b'
         settlement rebuild-db --dir=DIR --yes       | 31    | lockstep settlement rebuild-db --yes
         settlement rebuild-topic --dir DIR          | 30    | lockstep settlement rebuild-topic
-        settlement reset CQL --to-seq 1 --dir DIR   | 31    | lockstep settlement reset CQL --to-seq 1
+        settlement reset CQL --to-seq 1 --dir DIR   | 30 31 | lockstep settlement reset CQL --to-seq 1
+        settlement reset cql --to-seq 1 --shard 1 --dir DIR | 31 | lockstep settlement reset cql --to-seq 1 --shard 1
+        settlement skip cql --seq 1 --reason r --dir DIR    | 30 | lockstep settlement skip cql --seq 1 --reason r
         loss status --dir DIR                       | 30    | lockstep loss status
         open --dir DIR --no-wait                    | 30    | lockstep open --no-wait
         promote --dir DIR                           | 50    | lockstep promote
@@ -105,8 +152,8 @@ class DeploymentTest
         TestClusters.directory(exchange.dir()).init(TestClusters.full()
             .hosts(Role.BRIDGE, List.of("192.0.2.30", "192.0.2.31")).hosts(Role.STANDBY, List.of("192.0.2.50")));
         final List<List<String>> ran = new ArrayList<>();
-        try (StatusServer first = bridge("127.0.0.30", 0, "RUNNING", "STANDBY");
-            StatusServer second = bridge("127.0.0.31", first.port(), "STANDBY", "RUNNING"))
+        try (StatusServer first = bridge("127.0.0.30", 0, "RUNNING", "STANDBY", "HALTED");
+            StatusServer second = bridge("127.0.0.31", first.port(), "STANDBY", "RUNNING", "STANDBY"))
         {
             moveToLoopback("set.bridge.http.port=" + second.port() + "\n");
             final HostRouter router = new HostRouter((line) -> ran.add(line) ? 3 : 0);
@@ -122,10 +169,11 @@ class DeploymentTest
         assertTrue(sent.replace("'\\''", "'").contains(repeated) && !sent.contains("--dir"), sent);
     }
 
-    private static StatusServer bridge(final String address, final int port, final String kafka, final String cql)
+    private static StatusServer bridge(final String address, final int port, final Object... states)
     {
         return new StatusServer(address, port, StatusServer.TEXT, () -> null).page("/status", StatusServer.JSON,
-            () -> "{\"kafka\":{\"state\":\"%s\"},\"cql\":{\"state\":\"%s\"}}".formatted(kafka, cql)).start();
+            () -> "{\"kafka\":{\"state\":\"%s\"},\"cql\":{\"state\":\"%s\"},\"cql-2\":{\"state\":\"%s\"}}"
+            .formatted(states)).start();
     }
 
     private void moveToLoopback(final String moreLines) throws IOException

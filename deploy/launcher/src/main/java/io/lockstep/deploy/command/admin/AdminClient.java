@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.admin;
 
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.SignedHttpClient;
@@ -54,11 +55,12 @@ final class AdminClient
         }
     }
 
-    AdminClient(final URI url, final ApiKey key)
+    AdminClient(final GatewayAddress gateway, final ApiKey key)
     {
-        this.url = url;
+        this.url = gateway.uri();
         this.key = key;
-        this.http = new SignedHttpClient(url, CONNECT_TIMEOUT, RESPONSE_TIMEOUT, SignedHttpClient.Resend.NEVER);
+        this.http = new SignedHttpClient(
+            url, CONNECT_TIMEOUT, RESPONSE_TIMEOUT, SignedHttpClient.Resend.NEVER, gateway.tls());
     }
 
     /** Follows a route's cursors until it has so many items or all. Returns them as one page. */

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.admin;
 
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.command.InstanceOption;
 import io.lockstep.deploy.hosts.ClusterDeployment;
 import io.lockstep.deploy.hosts.ClusterPoller;
@@ -198,7 +199,7 @@ public final class AdminCommand implements Runnable
         {
             throw new ParameterException(command, "--url needs --key-file");
         }
-        final URI gateway = null != url ? url : deployment().gateway();
+        final GatewayAddress gateway = null != url ? new GatewayAddress(url) : deployment().gateway();
         final String permission = route.path.startsWith("/api/v1/admin/") ? "ADMIN" : "CASHIER";
         try
         {

@@ -1,5 +1,6 @@
 package io.lockstep.deploy.command.run;
 
+import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.demo.CheckReporter;
 import io.lockstep.deploy.demo.LocalSmokeTarget;
@@ -60,7 +61,8 @@ public final class SmokeCommand extends InstanceCommand
     {
         final CheckReporter checks = new CheckReporter(System.out, TIMEOUT_MS);
         new SmokeScenario(checks, null == elsewhere ? here() : new RemoteSmokeTarget(
-            elsewhere.gateway, elsewhere.processes, RemoteSmokeTarget.keysIn(elsewhere.keys), this::stores)).run();
+            new GatewayAddress(elsewhere.gateway), elsewhere.processes,
+            RemoteSmokeTarget.keysIn(elsewhere.keys), this::stores)).run();
         return checks.summary() ? 0 : 1;
     }
 
