@@ -152,7 +152,7 @@ final class InstalledPreset extends Preset
         {
             new OperatingCommandRunner(topology, instance, progress).run();
         }
-        new RunbookRunner(topology, progress).run();
+        new RunbookRunner(topology, instance, progress).run();
         return new StoreChecker(topology, progress).check();
     }
 

@@ -13,7 +13,7 @@ final class OperatingCommands
     /** Each command is undone by a later one. The account is one of the smoke test's. */
     private static final String SCRIPT = """
         node0   | status                                         | 0 | node2
-        node0   | preflight                                      | 0 |
+        node0   | preflight                                      | 0 | node.properties
         gateway | logs gateway --lines 100000                    | 0 | "level"
         gateway | admin site                                     | 0 | fenced
         gateway | admin feature-level                            | 0 |
@@ -30,7 +30,7 @@ final class OperatingCommands
         gateway | admin lift-fence --reason drill                | 0 |
         gateway | admin set-fence --reason drill                 | 0 |
         bridge  | settlement pause cql --reason drill            | 0 | cql: PAUSED drill
-        bridge  | settlement resume cql                          | 0 | cql: RUNNING
+        bridge  | settlement resume cql --shard 1                | 0 | cql: RUNNING
         bridge  | settlement rebuild-topic reference.data --yes  | 0 | kafka: RUNNING
         node2   | snapshot --timeout 240                         | 0 | has a new snapshot
         node0   | node move-leader                               | 0 | the leader moved
@@ -56,10 +56,15 @@ final class OperatingCommands
      */
     record Step(String process, String command, int exitCode, String output)
     {
-        /** Whether it checks the host itself, and so takes no directory of a cluster. */
-        boolean isOfHost()
+        /** What it must print on the operator's machine, which reaches all hosts and both stores. */
+        Step withDir()
         {
-            return "preflight".equals(command);
+            return new Step(process, command, exitCode, switch (command)
+            {
+                case "preflight" -> "every host has passed";
+                case "smoke" -> " in Kafka = ";
+                default -> output;
+            });
         }
     }
 

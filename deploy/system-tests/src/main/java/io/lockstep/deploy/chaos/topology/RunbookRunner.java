@@ -28,7 +28,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
  * Takes the installed hosts through the runbook's disasters: a command that stops all nodes, and then a promotion of
- * the standby. The hosts have no ssh, so the shared folder carries what the manual pipes through it. Not thread-safe.
+ * the standby. The first is restored from the operator's machine, and the second host by host, with the shared folder
+ * in place of the manual's pipe. Not thread-safe.
  */
 public final class RunbookRunner
 {
@@ -44,12 +45,15 @@ public final class RunbookRunner
 
     private final InstalledTopology topology;
     private final Progress progress;
+    private final OperatorMachine operator;
     private final AtomicInteger actions = new AtomicInteger();
 
-    public RunbookRunner(final InstalledTopology topology, final Progress progress)
+    /** @param instance holds the logs. */
+    public RunbookRunner(final InstalledTopology topology, final Instance instance, final Progress progress)
     {
         this.topology = topology;
         this.progress = progress;
+        operator = new OperatorMachine(topology, instance);
     }
 
     /** @throws CommandFailure if a step fails, a deposit is lost, or the command is not barred. */
@@ -66,13 +70,20 @@ public final class RunbookRunner
                 () -> first.name() + " has written no report");
         }
         final long stoppedMs = progress.elapsedMs();
+        final String reported = first.output("report", "grep -ho 'lockstep restore .*' " + DATA_DIR + "/fatal-*.txt")
+            .get(0).substring("lockstep ".length());
         actions.set(1);
-        recover("a fatal command", stoppedMs, first,
-            first.output("report", "grep -ho 'lockstep restore .*' " + DATA_DIR + "/fatal-*.txt").get(0));
+        progress.say("after a fatal command, with --dir: " + reported + " --host " + first.name());
+        actAsOperator(reported + " --host " + first.name());
+        actAsOperator("open --no-wait");
+        checkRecovery("a fatal command", stoppedMs);
 
         NODES.forEach((node) -> topology.host(node).run("systemctl stop lockstep-node; rm -r " + DATA_DIR));
         actions.set(0);
-        recover("the loss of all disks", progress.elapsedMs(), topology.host(Instance.STANDBY), "lockstep promote");
+        final long lostMs = progress.elapsedMs();
+        progress.say("after the loss of all disks, on the standby: lockstep promote");
+        restoreHostByHost(topology.host(Instance.STANDBY), "lockstep promote");
+        checkRecovery("the loss of all disks", lostMs);
 
         restartNodes((host) -> host.run("sed -i /^planted$/d " + CLASS_PATH));
         first.run("lockstep unbar");
@@ -127,9 +138,8 @@ public final class RunbookRunner
         topology.awaitReady(topology.statusPages().keySet());
     }
 
-    private void recover(final String disaster, final long beginMs, final SystemdHost first, final String command)
+    private void restoreHostByHost(final SystemdHost first, final String command)
     {
-        progress.say("after " + disaster + ", on " + first.name() + ": " + command);
         first.run(": > " + OUTPUT);
         final CompletableFuture<Void> begun = CompletableFuture.runAsync(
             () -> act(first, "bash -o pipefail -c '" + command + " | tee " + OUTPUT + "'"),
@@ -149,6 +159,10 @@ public final class RunbookRunner
         });
         begun.join();
         act(topology.host(Instance.BRIDGE), "lockstep open --no-wait");
+    }
+
+    private void checkRecovery(final String disaster, final long beginMs)
+    {
         final long openMs = progress.elapsedMs();
         topology.awaitReady(topology.statusPages().keySet());
         topology.smoke();
@@ -171,6 +185,12 @@ public final class RunbookRunner
         Await.until(Await.TIMEOUT_MS, () -> command.isDone() || found.get().isPresent());
         command.getNow(null);
         return found.get().orElseThrow(() -> new CommandFailure(host.name() + " has not printed " + pattern));
+    }
+
+    private void actAsOperator(final String command)
+    {
+        actions.incrementAndGet();
+        operator.run(command);
     }
 
     private void act(final SystemdHost host, final String command)
