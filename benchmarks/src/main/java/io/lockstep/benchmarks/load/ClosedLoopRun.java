@@ -60,7 +60,7 @@ public final class ClosedLoopRun implements CommandOutcomeListener
             int workCount = 0;
             while (inFlight < limit && isSending(nowNs - startNs, durationNs))
             {
-                send(nowNs);
+                nowNs = send(nowNs);
                 workCount++;
             }
             idle.idle(workCount + transport.poll());
@@ -102,8 +102,10 @@ public final class ClosedLoopRun implements CommandOutcomeListener
         }
     }
 
-    private void send(final long nowNs)
+    /** Returns the time, which it reads again after back pressure: a loop that never fills up must still end. */
+    private long send(final long nowNs)
     {
+        long sentNs = nowNs;
         final ScheduledCommand command = free.isEmpty() ? new ScheduledCommand() : free.pop();
         command.isAccepted = false;
         command.intendedNs = nowNs;
@@ -116,9 +118,11 @@ public final class ClosedLoopRun implements CommandOutcomeListener
                 idle.idle(transport.poll());
             }
             while (!transport.send(command));
+            sentNs = clock.nanoTime();
         }
         sequence++;
         inFlight++;
+        return sentNs;
     }
 
     @Override
