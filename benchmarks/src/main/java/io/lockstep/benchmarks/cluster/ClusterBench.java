@@ -4,6 +4,7 @@ import io.lockstep.benchmarks.cluster.BenchCluster.Kind;
 import io.lockstep.benchmarks.cluster.ClusterReport.Column;
 import io.lockstep.benchmarks.compare.Baseline;
 import io.lockstep.benchmarks.load.LatencyPlot;
+import io.lockstep.net.UdpSettings;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -66,9 +67,9 @@ public final class ClusterBench implements Callable<Integer>
         description = "Idle strategy of the nodes (default: ${DEFAULT-VALUE}).")
     private String idle;
 
-    @Option(names = "--datagram", defaultValue = "8192", paramLabel = "BYTES",
-        description = "Maximum datagram size (MTU) (default: ${DEFAULT-VALUE}).")
-    private int datagramBytes;
+    @Option(names = "--datagram", paramLabel = "BYTES",
+        description = "Maximum datagram size (MTU); 8192 needs jumbo frames (default: ${DEFAULT-VALUE}).")
+    private int datagramBytes = UdpSettings.DEFAULT.datagramBytes();
 
     @Option(names = "--rounds", paramLabel = "N",
         description = "Rounds, each with new clusters (default: 3).")
@@ -169,6 +170,7 @@ public final class ClusterBench implements Callable<Integer>
             new ClusterSettings(profile, idle, datagramBytes, overrides, jvmOptions, baseline());
         final String heading = "three nodes, " + profile + ", " + idle + ", datagrams of " + datagramBytes +
             " bytes, " + Runtime.getRuntime().availableProcessors() + " cores, Java " + Runtime.version().feature();
+        System.err.println(ClusterFolder.describe(settings.nodeSettings(Kind.EXCHANGE)));
         if (isTracing)
         {
             System.err.println("tracing one round");
@@ -212,6 +214,7 @@ public final class ClusterBench implements Callable<Integer>
         NOT_FOR_COUNTS.forEach((option) -> require(
             !spec.commandLine().getParseResult().hasMatchedOption(option), "--counts: cannot go with " + option));
         counts.validate(spec.commandLine());
+        System.err.println(ClusterFolder.describe(CountWorker.OVERRIDES));
         return new CountRunner(counts, jvmOptions, baseline(), out)
             .run(flows, Objects.requireNonNullElse(givenRounds, counts.defaultRounds()));
     }

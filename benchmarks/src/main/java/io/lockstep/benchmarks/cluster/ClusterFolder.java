@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.cluster;
 
+import io.lockstep.net.UdpSettings;
 import io.lockstep.tools.roles.NodeEndpoints;
 import io.lockstep.tools.roles.Placement;
 import io.lockstep.tools.roles.ProcessRole;
@@ -20,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,6 +34,9 @@ final class ClusterFolder implements Placement, AutoCloseable
     private static final int LAST_PORT = 32_000;
     private static final int SECRET_BYTES = 32;
     private static final String HOST = "127.0.0.1";
+    /** A benchmark has any number of nodes, and a snapshot would distort its figures. */
+    private static final Map<String, String> OVERRIDES =
+        Map.of("start.requires.peers", "0", "snapshot.interval.minutes", "0");
 
     private final int nodeCount;
     private final Path dir;
@@ -75,11 +80,22 @@ final class ClusterFolder implements Placement, AutoCloseable
     Path configure(final int nodeId, final Map<String, String> changes) throws IOException
     {
         final Map<String, String> settings = RoleDescription.settings(this, ProcessRole.NODE, nodeId);
-        // A benchmark has any number of nodes, and a snapshot would distort its figures.
-        settings.putAll(Map.of("start.requires.peers", "0", "snapshot.interval.minutes", "0"));
+        settings.putAll(OVERRIDES);
         settings.putAll(changes);
         return write(dir.resolve("node" + nodeId + ".properties"),
             settings.entrySet().stream().map((setting) -> setting + "\n").collect(Collectors.joining()));
+    }
+
+    /** The line that names each setting in which a node with these changes differs from an installed one. */
+    static String describe(final Map<String, String> changes)
+    {
+        final Map<String, String> installed = new TreeMap<>(Map.of(
+            "idle", "backoff", UdpSettings.DATAGRAM_BYTES, Integer.toString(UdpSettings.DEFAULT.datagramBytes())));
+        installed.putAll(RoleDescription.tuning(ProcessRole.NODE));
+        final Map<String, String> overrides = new TreeMap<>(OVERRIDES);
+        overrides.putAll(changes);
+        overrides.entrySet().removeAll(installed.entrySet());
+        return "override  node: " + overrides.entrySet().stream().map(String::valueOf).collect(Collectors.joining(" "));
     }
 
     @Override

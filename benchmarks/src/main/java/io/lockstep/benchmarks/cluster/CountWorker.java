@@ -31,6 +31,8 @@ final class CountWorker
 {
     /** The client sends this many orders, and then waits for their reports. */
     static final int TURN_ORDERS = 64;
+    /** The counted thread never fsyncs. A turn's batch fits one datagram, so the budgets count no fragment's header. */
+    static final Map<String, String> OVERRIDES = Map.of("profile", "fast", "datagram.bytes", "8192");
 
     private static final int WARM_UP_TURNS = 2_048;
     /** The last turns of the warm-up, whose bytes are counted. */
@@ -50,7 +52,7 @@ final class CountWorker
         this.counted = counted;
         this.folder = folder;
         node = ExchangeNode.launchWrapped(
-            NodeConfiguration.read(folder.configure(0, Map.of("profile", "fast", "datagram.bytes", "8192"))),
+            NodeConfiguration.read(folder.configure(0, OVERRIDES)),
             (exchange) -> service = new CountedService(exchange));
     }
 

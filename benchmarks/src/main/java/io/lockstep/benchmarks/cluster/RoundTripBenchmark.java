@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.cluster;
 
 import io.lockstep.benchmarks.load.ClosedLoopRun;
 import io.lockstep.benchmarks.load.OrderTransport;
+import io.lockstep.net.UdpSettings;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -31,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 @Measurement(iterations = 2, time = 5)
 public class RoundTripBenchmark
 {
-    private static final int DATAGRAM_BYTES = 8192;
+    private static final int DATAGRAM_BYTES = UdpSettings.DEFAULT.datagramBytes();
     private static final OrderFlow FLOW = OrderFlow.PLAIN;
 
     /** The nodes' profile and idle strategy. */
@@ -48,6 +49,7 @@ public class RoundTripBenchmark
         final String[] words = nodes.split(", ");
         final ClusterSettings settings =
             new ClusterSettings(words[0], words[1], DATAGRAM_BYTES, Map.of(), List.of(), null);
+        System.err.println(ClusterFolder.describe(settings.nodeSettings(BenchCluster.Kind.EXCHANGE)));
         cluster = new BenchCluster(BenchCluster.Kind.EXCHANGE, settings);
         client =
             new BenchClient(cluster.folder().address(), settings.isSleeping(), DATAGRAM_BYTES, List.of(FLOW));
