@@ -6,11 +6,9 @@ import io.lockstep.benchmarks.load.LoadOptions;
 import io.lockstep.benchmarks.load.LoadSession;
 import io.lockstep.benchmarks.load.SbeSetup;
 import org.HdrHistogram.Histogram;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -86,22 +84,7 @@ public final class GatewayBench implements Callable<Integer>
     /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
-        System.exit(run(new GatewayBench(), DEFAULTS, args));
-    }
-
-    /** Runs a benchmark with its own defaults for the load client's options, and returns the exit code. */
-    static int run(final Callable<Integer> bench, final Map<String, String> defaults, final String[] args)
-    {
-        return new CommandLine(bench)
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .setDefaultValueProvider(
-                (argument) -> argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null)
-            .setExecutionExceptionHandler((ex, commandLine, parsed) ->
-            {
-                System.err.println("bench: " + LoadClient.describe(ex));
-                return 1;
-            })
-            .execute(args);
+        System.exit(LoadClient.runPreset(new GatewayBench(), DEFAULTS, args));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.gateway;
 
+import io.lockstep.benchmarks.load.LoadClient;
 import io.lockstep.benchmarks.load.LoadOptions;
 import io.lockstep.benchmarks.load.LoadSession;
 import org.HdrHistogram.Histogram;
@@ -94,7 +95,7 @@ public final class IsolationBench implements Callable<Integer>
     /** Runs the benchmark; see {@code --help} for the arguments. */
     public static void main(final String[] args)
     {
-        System.exit(GatewayBench.run(new IsolationBench(), DEFAULTS, args));
+        System.exit(LoadClient.runPreset(new IsolationBench(), DEFAULTS, args));
     }
 
     @Override

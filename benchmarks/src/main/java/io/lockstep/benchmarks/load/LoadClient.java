@@ -7,12 +7,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
@@ -70,8 +72,23 @@ public final class LoadClient implements Callable<Integer>
             .execute(args);
     }
 
+    /** Runs a benchmark with its own defaults for the load client's options, and returns the exit code. */
+    public static int runPreset(final Callable<Integer> bench, final Map<String, String> defaults, final String... args)
+    {
+        return new CommandLine(bench)
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .setDefaultValueProvider(
+                (argument) -> argument instanceof OptionSpec option ? defaults.get(option.longestName()) : null)
+            .setExecutionExceptionHandler((ex, commandLine, parsed) ->
+            {
+                System.err.println("bench: " + describe(ex));
+                return VOID;
+            })
+            .execute(args);
+    }
+
     /** Returns the message of an expected failure, and the class and message of any other. */
-    public static String describe(final Exception failure)
+    private static String describe(final Exception failure)
     {
         final boolean isExpected = failure instanceof ToolException || failure instanceof SettingsException;
         return isExpected ? failure.getMessage() : failure.toString();

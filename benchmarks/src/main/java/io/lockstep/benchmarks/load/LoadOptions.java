@@ -1,7 +1,6 @@
 package io.lockstep.benchmarks.load;
 
 import io.lockstep.client.EventTail;
-import io.lockstep.client.ExchangeClient;
 import io.lockstep.tools.ApiKey;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -10,13 +9,11 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** The load client's command-line options. Picocli fills them in, and {@link #validate} checks them. */
-public final class LoadOptions
+public final class LoadOptions extends EndpointOptions
 {
     /** The protocol that carries the orders. */
     public enum Transport
@@ -44,7 +41,6 @@ public final class LoadOptions
 
     private static final int SBE_ACCOUNTS = 1_000;
     private static final int HTTP_ACCOUNTS = 100;
-    private static final int MAX_IN_FLIGHT = 65_536;
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(250);
     /** With {@code --rows} the stores need the processor, and the latencies of interest are tens of milliseconds. */
     private static final long ROWS_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -82,55 +78,9 @@ public final class LoadOptions
         description = "Delay from a resting order to its cancel (default: ${DEFAULT-VALUE}).")
     long cancelAfterMs;
 
-    @Option(names = "--answer-timeout", defaultValue = "10", paramLabel = "S",
-        description = "Response timeout (default: ${DEFAULT-VALUE}).")
-    long answerTimeoutS;
-
     @Option(names = "--idle", defaultValue = "park", paramLabel = "park|yield|spin",
         description = "Idle strategy of the sending thread; spin needs a dedicated core (default: ${DEFAULT-VALUE}).")
     Idle idle;
-
-    @Option(names = "--cluster-ingress",
-        defaultValue = "0=127.0.0.1:20002,1=127.0.0.1:20102,2=127.0.0.1:20202", paramLabel = "ID=HOST:PORT,...",
-        description = "Ingress endpoints of the nodes (default: ${DEFAULT-VALUE}).")
-    String clusterIngress;
-
-    @Option(names = "--cluster-archives",
-        defaultValue = "127.0.0.1:20001,127.0.0.1:20101,127.0.0.1:20201", paramLabel = "HOST:PORT,...",
-        description = "Archive endpoints of the nodes, for --rows over HTTP (default: ${DEFAULT-VALUE}).")
-    String clusterArchives;
-
-    @Option(names = "--cluster-key-file", paramLabel = "FILE",
-        description = "Key of a principal with the roles GATEWAY, CASHIER, ADMIN for SBE; BRIDGE for --rows over HTTP.")
-    Path clusterKeyFile;
-
-    @Option(names = "--aeron-dir", paramLabel = "DIR",
-        description = "Directory of a running media driver (default: a driver of its own).")
-    String aeronDir;
-
-    @Option(names = "--gateway-url", defaultValue = "http://127.0.0.1:3001", paramLabel = "URL",
-        description = "Base URL of the gateway (default: ${DEFAULT-VALUE}).")
-    public URI gatewayUrl;
-
-    @Option(names = "--fix-port", paramLabel = "PORT",
-        description = "The gateway's FIX order entry port, on the host of --gateway-url; for FIX.")
-    public int fixPort;
-
-    @Option(names = "--fix-certificate", paramLabel = "FILE",
-        description = "PEM certificate to trust on that port (default: no TLS).")
-    public Path fixCertificateFile;
-
-    @Option(names = "--admin-key-file", paramLabel = "FILE",
-        description = "API key with ADMIN, one line key:secret; for HTTP.")
-    public Path adminKeyFile;
-
-    @Option(names = "--cashier-key-file", paramLabel = "FILE",
-        description = "API key with CASHIER, one line key:secret; for HTTP.")
-    public Path cashierKeyFile;
-
-    @Option(names = "--api-keys-file", paramLabel = "FILE",
-        description = "The gateway's key file, to reuse the accounts' keys that it has; missing keys are created.")
-    Path apiKeysFile;
 
     @Option(names = "--connections", defaultValue = "64", paramLabel = "N",
         description = "HTTP connections, each with one request in flight, or WebSocket connections" +
@@ -145,10 +95,6 @@ public final class LoadOptions
         description = "Polling interval for --rows, which is the resolution of its latencies (default: " +
             "${DEFAULT-VALUE}).")
     long rowPollMs;
-
-    @Option(names = "--bridge-url", defaultValue = "http://127.0.0.1:3011", paramLabel = "URL",
-        description = "The settlement bridge, for --rows and --find-max (default: ${DEFAULT-VALUE}).")
-    URI bridgeUrl;
 
     @Option(names = "--no-bridge", description = "Leave the bridge out of --find-max.")
     boolean isWithoutBridge;
@@ -178,9 +124,6 @@ public final class LoadOptions
         description = "Maximum number of steps (default: ${DEFAULT-VALUE}).")
     int findMaxSteps;
 
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-    boolean isHelp;
-
     /**
      * Checks all options, and applies the default for {@code --accounts}.
      *
@@ -192,7 +135,7 @@ public final class LoadOptions
         {
             accounts = Transport.sbe == transport ? SBE_ACCOUNTS : HTTP_ACCOUNTS;
         }
-        final Rules rules = new Rules(commandLine);
+        final OptionValidator rules = new OptionValidator(commandLine);
         rules.range("--rate", rate, 1, 10_000_000);
         rules.range("--duration", durationS, 1, 86_400);
         rules.range("--warm-up", warmUpS, 0, 3_600);
@@ -201,7 +144,7 @@ public final class LoadOptions
         rules.require(firstAccountId > 1, "--first-account", "must be 2 or more, not " + firstAccountId);
         rules.range("--rest-percent", restPercent, 0, 100);
         rules.range("--cancel-after", cancelAfterMs, 0, 60_000);
-        rules.range("--answer-timeout", answerTimeoutS, 1, 600);
+        validateTimeout(rules);
         rules.range("--connections", connections, 1, 10_000);
         rules.range("--readers", readers, 0, 10_000);
         rules.range("--row-poll", rowPollMs, 1, 1_000);
@@ -236,41 +179,6 @@ public final class LoadOptions
             null == plotFile || !plotFile.equals(histogramFile), "--plot", "must not be the file of --histogram");
     }
 
-    private record Rules(CommandLine commandLine)
-    {
-        private void require(final boolean isMet, final String option, final String rule)
-        {
-            if (!isMet)
-            {
-                throw new CommandLine.ParameterException(commandLine, option + ": " + rule);
-            }
-        }
-
-        private void range(final String option, final long value, final long min, final long max)
-        {
-            require(value >= min && value <= max, option, "must be " + min + " to " + max + ", not " + value);
-        }
-
-        private void url(final URI url, final String option)
-        {
-            require(
-                "http".equals(url.getScheme()) && null != url.getHost() && url.getPort() > 0, option,
-                "must be http://host:port, not " + url);
-        }
-
-        /** Checks an output file now, so that a bad path does not waste a whole run. */
-        private void writable(final Path file, final String option)
-        {
-            if (null != file)
-            {
-                final Path folder = file.toAbsolutePath().getParent();
-                require(!Files.isDirectory(file), option, "must be a file, but is a folder: " + file);
-                require(Files.isDirectory(folder), option, "must be in a folder that exists: " + file);
-                require(Files.isWritable(Files.exists(file) ? file : folder), option, "must be writable: " + file);
-            }
-        }
-    }
-
     private boolean isUsingCluster()
     {
         return Transport.sbe == transport || isTimingRows;
@@ -293,22 +201,6 @@ public final class LoadOptions
             restPercent,
             TimeUnit.MILLISECONDS.toNanos(cancelAfterMs),
             answerTimeoutNs());
-    }
-
-    long answerTimeoutNs()
-    {
-        return TimeUnit.SECONDS.toNanos(answerTimeoutS);
-    }
-
-    /** Returns a new SBE client configuration, without a listener. */
-    public ExchangeClient.Context clientContext()
-    {
-        return new ExchangeClient.Context()
-            .ingressEndpoints(clusterIngress)
-            .aeronDirectoryName(aeronDir)
-            .keyFile(clusterKeyFile)
-            .replyTimeoutNs(answerTimeoutNs())
-            .maxInFlight(MAX_IN_FLIGHT);
     }
 
     public GatewaySetup gatewaySetup()
