@@ -134,6 +134,27 @@ class ConfigurationTest
         }
     }
 
+    @Test
+    void shouldReportEachOverrideOfAMeasuredProcess(@TempDir final Path directory)
+    {
+        final Instance saved = new Instance(directory);
+        final List<String> processes = List.of(Instance.node(0), Instance.GATEWAY);
+        saved.save(settings);
+        TextFile.write(saved.ownSettings(Instance.BRIDGE), "cql.ranges=64\n");
+        assertEquals(List.of("overlay  node: datagram.bytes=8192"),
+            OverrideReporter.ofTemporaryExchange(saved, processes));
+
+        saved.setOverlay(false);
+        assertEquals(List.of(), OverrideReporter.ofTemporaryExchange(saved, processes));
+        assertEquals(List.of("override  bridge: cql.ranges=64"),
+            OverrideReporter.ofTemporaryExchange(saved, List.of(Instance.BRIDGE)));
+        assertEquals(List.of("override  bridge: see " + saved.ownSettings(Instance.BRIDGE)),
+            OverrideReporter.ofUsersExchange(saved, List.of(Instance.BRIDGE)));
+
+        saved.save(InstanceSettings.create(PortLayout.defaults(), InstanceSettings.Profile.FAST));
+        assertEquals(List.of("override  node: profile=fast"), OverrideReporter.ofUsersExchange(saved, processes));
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 4, false, auto", "true, 5, false,", "false, 2, false,", "true, 2, true,"})
     void shouldCommitInGroupsOnlyBesideStoresOnFewCores(
