@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
 /**
- * The parts of {@code bench regression} that need a whole exchange. Both checkouts run one with their own defaults, and
+ * The parts of {@code bench regression} that need a whole exchange. Both checkouts run one with the same settings, and
  * the two take turns.
  */
 @Command(name = "bench regression")
@@ -48,6 +48,9 @@ public final class ExchangeComparison implements Callable<Integer>
 
     @Option(names = "--find-max")
     private boolean isFindingMax;
+
+    @Option(names = "--overlay")
+    private boolean hasOverlay;
 
     @Option(names = "--work", required = true)
     private Path work;
@@ -83,10 +86,15 @@ public final class ExchangeComparison implements Callable<Integer>
         try (LaunchedExchange our = new LaunchedExchange(launcher, work);
             LaunchedExchange their = new LaunchedExchange(baseline.resolve("deploy/lockstep"), work))
         {
+            if (!hasOverlay && !their.knowsInstalledSettings())
+            {
+                System.err.println("the baseline is older than 0.7.0, so both exchanges keep their overlays");
+                hasOverlay = true;
+            }
             for (final LaunchedExchange exchange : List.of(our, their))
             {
                 System.err.println("starting and warming: " + (our == exchange ? "exchange" : "baseline"));
-                exchange.run(scenario.upCommand);
+                exchange.up(scenario.upCommand, hasOverlay).forEach(System.err::println);
                 measure(exchange, scenario.warmUpS);
             }
             for (int round = 1; round <= rounds; round++)

@@ -1,5 +1,8 @@
 package io.lockstep.benchmarks.exchange;
 
+import io.lockstep.tools.roles.ProcessRole;
+import io.lockstep.tools.roles.RoleDescription;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -7,12 +10,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** An exchange that a checkout's {@code up} runs on free ports. Closing it, or JVM shutdown, deletes it. */
+/**
+ * An exchange that a checkout's {@code up} runs on free ports. Only a release's own launcher can set it up, so this
+ * drives the script. Closing it, or JVM shutdown, deletes it.
+ */
 final class LaunchedExchange implements AutoCloseable
 {
     private static final long POLL_MS = 20;
+    /** The processes' defaults for the keys that 0.7.0's {@code up} always tunes, and an installation leaves alone. */
+    private static final Map<ProcessRole, Map<String, String>> UNTUNED = Map.of(
+        ProcessRole.NODE, Map.of("datagram.bytes", "1408", "group.commit.ms", "0"),
+        ProcessRole.BRIDGE, Map.of("kafka.batch.interval.ms", "0", "cql.batch.interval.ms", "0",
+        "cql.trades.interval.ms", "20", "cql.sync.ms", "10000"));
 
     private final Path launcher;
     private final Path dir;
@@ -35,6 +48,45 @@ final class LaunchedExchange implements AutoCloseable
         this.launcher = launcher;
         dir = Files.createTempDirectory(Files.createDirectories(work), "exchange-").toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "end-exchange"));
+    }
+
+    /** Releases before 0.7.0 print one version, and their bridge cannot limit the bytes of a batch. */
+    boolean knowsInstalledSettings() throws IOException
+    {
+        return !run("--version").contains("0.1.0-SNAPSHOT");
+    }
+
+    /** Starts the exchange, and returns the lines that name its changed settings. */
+    List<String> up(final String command, final boolean hasOverlay) throws IOException
+    {
+        if (hasOverlay)
+        {
+            return run(command).lines().filter((line) -> line.startsWith("overlay ")).toList();
+        }
+        if (run("up --help").contains("--overlay"))
+        {
+            run(command + " --overlay=false");
+            return List.of();
+        }
+        final List<String> lines = writeInstalledSettings(dir);
+        run(command);
+        return lines;
+    }
+
+    /** An operator's own settings take the place of an overlay that cannot be turned off. */
+    static List<String> writeInstalledSettings(final Path dir) throws IOException
+    {
+        final Path folder = Files.createDirectories(dir.resolve("settings"));
+        final List<String> lines = new ArrayList<>();
+        for (final ProcessRole role : List.of(ProcessRole.NODE, ProcessRole.BRIDGE))
+        {
+            final Map<String, String> values = new TreeMap<>(UNTUNED.get(role));
+            values.putAll(RoleDescription.tuning(role));
+            final List<String> entries = values.entrySet().stream().map(String::valueOf).toList();
+            Files.write(folder.resolve(role.word() + ".properties"), entries);
+            lines.add("as installed  " + role.word() + ": " + String.join(" ", entries));
+        }
+        return lines;
     }
 
     /** Runs a command of the exchange's own launcher, and returns its standard output. */

@@ -75,6 +75,11 @@ final class RegressionBench implements Callable<Integer>
             "five minutes more, and does not change the exit code.")
     private boolean isFindingMax;
 
+    @Option(names = "--overlay",
+        description = "In the parts stores, gateway and isolation, keep each checkout's overlay of up. Without it, " +
+            "both have the settings of an installation.")
+    private boolean hasOverlay;
+
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean isHelp;
 
@@ -116,7 +121,7 @@ final class RegressionBench implements Callable<Integer>
                 "--rounds=1", "--duration=" + CLUSTER_SECONDS_PER_ROUND * rounds));
             default -> ToolCommandFactory.exchanges(sources, arguments(
                 "--part=" + part, "--rounds=" + (Part.GATEWAY == part ? GATEWAY_ROUNDS_PER_ROUND : 1) * rounds,
-                "--rate=" + ordersPerSecond, "--find-max=" + isFindingMax,
+                "--rate=" + ordersPerSecond, "--find-max=" + isFindingMax, "--overlay=" + hasOverlay,
                 "--launcher=" + LauncherScript.program(), work));
         };
     }
