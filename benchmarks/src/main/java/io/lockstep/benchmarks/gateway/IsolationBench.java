@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * rounds.
  */
 @Command(
-    name = "bench isolation",
+    name = "load isolation",
     sortOptions = false,
     description = {
         "Measure one user's order latency in interleaved rounds: alone, beside orders with very many fills whose " +

@@ -28,6 +28,13 @@ import java.util.concurrent.Callable;
     description = {
         "Send orders at a fixed rate (open loop), and measure latency from each order's scheduled time.",
         "Prints name=value lines. A run is void if any command was lost or not answered."},
+    footer = {
+        "",
+        "A preset's name goes first, as in load idle --rate 500. Each has a --help:",
+        "  feed       the time to an order's public message, and the feed's highest rate",
+        "  idle       each process's processor time, idle and under load",
+        "  isolation  one user's latency while another floods the gateway",
+        "  keys       the time to create an API key, among few keys and among many"},
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:the run is valid", "1:the run is void or failed", "2:usage error"})
 public final class LoadClient implements Callable<Integer>

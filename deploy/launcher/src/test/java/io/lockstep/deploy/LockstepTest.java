@@ -121,7 +121,18 @@ class LockstepTest
 
         final ParseResult idle = bench("--dir core --rate=9 idle");
         assertEquals(Path.of("core"), idle.matchedOptionValue("--dir", null));
-        assertEquals(9, idle.matchedOptionValue("--rate", 0));
+        assertEquals(List.of("--rate=9"), idle.unmatched());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"load keys", "load feed", "load idle", "load isolation", "bench idle"})
+    void shouldTellAPresetThatNothingRuns(final String command)
+    {
+        final StringWriter err = new StringWriter();
+        final String[] arguments = (command + " --dir target/no-such-exchange").split(" ");
+
+        assertEquals(1, Lockstep.commandLine(arguments[0]).setErr(new PrintWriter(err, true)).execute(arguments));
+        assertTrue(err.toString().contains(" running; start it with: "), err.toString());
     }
 
     private static ParseResult bench(final String arguments)

@@ -186,17 +186,11 @@ public final class ExchangeParts
         return loadCommand(java("load").quickCompiler(), "io.lockstep.benchmarks.load.LoadClient", options);
     }
 
-    public List<String> gatewayBenchCommand(final List<String> options)
+    /** Like {@link #loadCommand(List)}, for a benchmark that takes the load client's endpoints. */
+    public List<String> benchCommand(final String mainClass, final List<String> options)
     {
-        // The benchmark's baseline, a bare HTTP server, inherits this JVM's options, and must get the same JIT settings
-        // as the gateway.
-        return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.gateway.GatewayBench", options);
-    }
-
-    /** The command line that measures one user's order latency while another floods the gateway. */
-    public List<String> isolationBenchCommand(final List<String> options)
-    {
-        return loadCommand(java("load").lateCompiler(), "io.lockstep.benchmarks.gateway.IsolationBench", options);
+        // The bare HTTP server of bench gateway inherits this JVM's options, and must get the gateway's JIT settings.
+        return loadCommand(java("load").lateCompiler(), mainClass, options);
     }
 
     /** The command line that benchmarks the bridge. The benchmark empties the instance's stores. */

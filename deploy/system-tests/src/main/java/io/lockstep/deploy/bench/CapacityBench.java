@@ -7,7 +7,6 @@ import io.lockstep.deploy.cluster.GatewayJsonClient;
 import io.lockstep.deploy.command.measure.BenchCommand.CapacityOptions;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.StatusPageClient;
@@ -18,6 +17,7 @@ import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,13 +33,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Fills a temporary exchange with open orders, and checks that the gateway responds before and after restarts. */
-public final class CapacityBench extends ExchangeBench
+public final class CapacityBench implements IntSupplier
 {
     private static final long FIRST_ACCOUNT_ID = 1_000;
     private static final int QUOTE_ASSET_ID = 1;
@@ -53,14 +54,17 @@ public final class CapacityBench extends ExchangeBench
     private static final String SYMBOL = "A0_USD";
     private static final Pattern MODEL_SOURCE = Pattern.compile("the read model begins with ([^\"]*)");
 
+    private final CommandSpec spec;
     private final CapacityOptions options;
+    private final Instance instance;
     private GatewayJsonClient http;
     private ApiKey trader;
 
     public CapacityBench(final CommandSpec spec, final CapacityOptions options)
     {
-        super(spec, "capacity");
+        this.spec = spec;
         this.options = options;
+        instance = options.exchange().instance();
     }
 
     @Override
@@ -69,13 +73,19 @@ public final class CapacityBench extends ExchangeBench
         requireRange("--orders", options.orders(), 11_999_000);
         requireRange("--accounts", options.accounts(), 3_999_000);
         requireRange("--markets", options.markets(), 4_095);
-        withExchange(InstanceSettings.Profile.FAST, this::run);
-        return 0;
+        return options.exchange().run(this::run);
     }
 
-    private boolean run(final LocalExchange exchange)
+    private void requireRange(final String option, final int value, final int max)
     {
-        exchange.up(Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY));
+        if (value < 1 || value > max)
+        {
+            throw new ParameterException(spec.commandLine(), option + " must be 1 to " + max + ", not " + value);
+        }
+    }
+
+    private int run(final LocalExchange exchange)
+    {
         http = new GatewayJsonClient(instance.settings().ports().gateway());
         final long beginNs = System.nanoTime();
         final long filledEventSeq = fill();
@@ -107,7 +117,7 @@ public final class CapacityBench extends ExchangeBench
             DirectoryTree.delete(modelFile);
             restart(exchange);
         }
-        return true;
+        return 0;
     }
 
     /** Returns the eventSeq of the last event. */
@@ -237,6 +247,11 @@ public final class CapacityBench extends ExchangeBench
         {
             throw new CommandFailure(failure);
         }
+    }
+
+    private void print(final String format, final Object... values)
+    {
+        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
     }
 
     private static double secondsSince(final long beginNs)

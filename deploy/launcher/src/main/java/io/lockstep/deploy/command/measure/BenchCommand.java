@@ -2,28 +2,25 @@ package io.lockstep.deploy.command.measure;
 
 import io.lockstep.deploy.command.BaseCommand;
 import io.lockstep.deploy.command.InstanceOption;
-import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.parts.ExchangeParts;
-import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.TextFile;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Foreground;
-import io.lockstep.deploy.process.Progress;
-import io.lockstep.deploy.process.Supervisor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
 import java.nio.file.Path;
@@ -34,8 +31,6 @@ import java.util.Set;
 import java.util.Stack;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /** The {@code bench} command. Each benchmark is a subcommand. */
 @Command(
@@ -44,31 +39,15 @@ import java.util.function.Function;
     preprocessor = BenchCommand.NameFirst.class,
     subcommands = {
         BenchCommand.Core.class, BenchCommand.Latency.class, BenchCommand.Cluster.class, BenchCommand.Gateway.class,
-        BenchCommand.Isolation.class, BenchCommand.Settlement.class, RegressionBench.class})
+        BenchCommand.Isolation.class, BenchCommand.Keys.class, BenchCommand.Feed.class, BenchCommand.Idle.class,
+        BenchCommand.Settlement.class, RegressionBench.class})
 public final class BenchCommand extends BaseCommand
 {
-    private static final Set<String> NODES_AND_GATEWAY =
-        Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.GATEWAY);
-    private static final BiConsumer<LocalExchange, Instance> AS_IT_IS = (exchange, instance) -> {};
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(24);
 
     /** The options of {@code bench capacity}. */
-    public record CapacityOptions(int orders, int accounts, int markets, boolean isWithoutSnapshot)
-    {
-    }
-
-    /** The options of {@code bench idle}. */
-    public record IdleOptions(int durationS, int rate, Instance instance)
-    {
-    }
-
-    /** The options of {@code bench keys}. */
-    public record KeysOptions(List<Integer> sizes, int samples)
-    {
-    }
-
-    /** The options of {@code bench feed}. */
-    public record FeedOptions(int seconds, List<Integer> readerCounts, List<Profile> profiles)
+    public record CapacityOptions(
+        int orders, int accounts, int markets, boolean isWithoutSnapshot, BenchExchange exchange)
     {
     }
 
@@ -113,56 +92,13 @@ public final class BenchCommand extends BaseCommand
             description = "Markets, each with up to 1,000 price levels. Default: ${DEFAULT-VALUE}")
         final int markets,
         @Option(names = "--no-snapshot", description = "Skip the nodes' snapshots and the gateway's restart from one.")
-        final boolean isWithoutSnapshot)
+        final boolean isWithoutSnapshot,
+        @Mixin
+        final BenchExchange exchange)
     {
-        return load("CapacityBench", new CapacityOptions(orders, accounts, markets, isWithoutSnapshot));
-    }
-
-    @Command(name = "idle", mixinStandardHelpOptions = true, sortOptions = false,
-        description = "Print the CPU time of each process of the running exchange, idle and under load, and the " +
-            "latency at one order per second, when idle threads are parked. It sends real orders, as load does. With " +
-            "--dir it can measure an exchange started from another checkout.")
-    int idle(
-        @Option(names = "--duration", paramLabel = "S", defaultValue = "30",
-            description = "Duration of each of the four phases, in seconds. Default: ${DEFAULT-VALUE}")
-        final int durationS,
-        @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
-            description = "Orders per second under load, over SBE. Default: ${DEFAULT-VALUE}")
-        final int rate)
-    {
-        return load("IdleBench", new IdleOptions(durationS, rate, instance()));
-    }
-
-    @Command(name = "keys", mixinStandardHelpOptions = true, sortOptions = false,
-        description = "Start a temporary exchange, and time the creation of API keys over HTTP, one after another, " +
-            "at each number of keys. The keys in between are stored over SBE, with random bytes as long as a sealed " +
-            "key. A million keys take 8 GB of disk.")
-    int keys(
-        @Option(names = "--keys", paramLabel = "N", split = ",", defaultValue = "1000,1000000",
-            description = "The numbers of keys at which to measure. Default: ${DEFAULT-VALUE}")
-        final List<Integer> sizes,
-        @Option(names = "--samples", paramLabel = "N", defaultValue = "500",
-            description = "Keys to create for each measurement, and for the warm-up. Default: ${DEFAULT-VALUE}")
-        final int samples)
-    {
-        return load("KeysBench", new KeysOptions(sizes, samples));
-    }
-
-    @Command(name = "feed", mixinStandardHelpOptions = true, sortOptions = false,
-        description = "Start three nodes and one feed. Time orders, one at a time, to their private report and to " +
-            "their public message. Then count the messages a second that all readers keep up with.")
-    int feed(
-        @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
-            description = "Duration of each measurement, and of the warm-up. Default: ${DEFAULT-VALUE}")
-        final int seconds,
-        @Option(names = "--readers", paramLabel = "N", split = ",", defaultValue = "1,20",
-            description = "The numbers of readers at which to measure the rate. Default: ${DEFAULT-VALUE}")
-        final List<Integer> readerCounts,
-        @Option(names = "--profile", paramLabel = "durable|fast", split = ",", defaultValue = "durable,fast",
-            description = "The nodes' profiles. Default: both, in turn")
-        final List<Profile> profiles)
-    {
-        return load("FeedBench", new FeedOptions(seconds, readerCounts, profiles));
+        return SystemTestLoader.run("io.lockstep.deploy.bench.CapacityBench",
+            spec.commandLine().getParseResult().subcommand().commandSpec(),
+            new CapacityOptions(orders, accounts, markets, isWithoutSnapshot, exchange));
     }
 
     /** A benchmark with a JVM of its own, which parses the arguments and answers {@code --help}. */
@@ -173,10 +109,47 @@ public final class BenchCommand extends BaseCommand
 
         @Unmatched
         final List<String> arguments = new ArrayList<>();
+    }
 
-        boolean asksForHelp()
+    /** A benchmark that drives an exchange. Its help has the launcher's options, and then those of its own JVM. */
+    @Command(sortOptions = false, footer = "")
+    private abstract static class ExchangeForwarder extends Forwarder
+    {
+        @Option(names = {"-h", "--help"}, description = "Show this help, and the benchmark's further options.")
+        boolean isHelp;
+
+        @Option(names = {"-V", "--version"}, versionHelp = true, description = "Print version information and exit.")
+        private boolean isVersion;
+
+        @Spec
+        private CommandSpec spec;
+
+        abstract List<String> command(Instance instance);
+
+        abstract int measure();
+
+        @Override
+        public final Integer call()
         {
-            return arguments.contains("-h") || arguments.contains("--help");
+            if (!isHelp)
+            {
+                return measure();
+            }
+            spec.commandLine().usage(System.out);
+            arguments.add("--help");
+            return runOn(bench.instance());
+        }
+
+        final int runOn(final Instance instance)
+        {
+            return run(command(instance));
+        }
+
+        final int runOnUsersExchange()
+        {
+            final List<String> command = command(bench.instance());
+            LoadCommand.printOverrides(bench.instance());
+            return run(command);
         }
     }
 
@@ -212,72 +185,168 @@ public final class BenchCommand extends BaseCommand
 
     @Command(name = "gateway",
         description = "Compare the running gateway, or a temporary one, with a bare HTTP server.")
-    static final class Gateway extends Forwarder
+    static final class Gateway extends ExchangeForwarder
     {
+        @Mixin
+        private BenchExchange own;
+
         @Override
-        public Integer call()
+        List<String> command(final Instance instance)
         {
-            final Instance running = bench.instance();
-            if (asksForHelp() ||
-                new Supervisor(running.pids(), new Progress(System.err)).livePid(Instance.GATEWAY).isPresent())
+            return new ExchangeParts(SourceTree.find(), instance)
+                .benchCommand("io.lockstep.benchmarks.gateway.GatewayBench", arguments);
+        }
+
+        @Override
+        int measure()
+        {
+            if (LoadCommand.livePids(bench.instance()).containsKey(Instance.GATEWAY))
             {
-                return run(new ExchangeParts(SourceTree.find(), running).gatewayBenchCommand(arguments));
+                return runOnUsersExchange();
             }
-            return runOnOwn("gateway", NODES_AND_GATEWAY, (exchange, instance) ->
+            final InstanceSettings settings = BenchExchange.installed();
+            final int fixPort = settings.ports().fixOrderEntry(1);
+            arguments.add("--fix-port=" + fixPort);
+            return own.run(settings, (exchange) ->
             {
                 // Without TLS, like the WebSocket API that it is compared with.
-                final int fixPort = instance.settings().ports().fixOrderEntry(1);
                 exchange.writeSettings(Instance.GATEWAY, "fix.order.entry.port=" + fixPort);
-                arguments.add("--fix-port=" + fixPort);
-            }, (parts) -> parts.gatewayBenchCommand(arguments));
+                return BenchExchange.NODES_AND_GATEWAY;
+            }, (exchange) -> runOn(own.instance()));
         }
     }
 
-    @Command(name = "isolation", description = "Measure one user's latency while another floods the gateway.")
-    static final class Isolation extends Forwarder
+    @Command(name = "isolation",
+        description = "Measure one user's latency while another floods the gateway: load isolation, on a temporary " +
+            "exchange.")
+    static final class Isolation extends ExchangeForwarder
     {
-        /** For {@code bench regression}, which starts the exchanges itself. */
+        @Mixin
+        private BenchExchange own;
+
+        /** The released form of {@code load isolation}. */
         @Option(names = "--running", hidden = true)
         private boolean isOnRunning;
 
         @Override
-        public Integer call()
+        List<String> command(final Instance instance)
         {
-            // A temporary exchange, because the flood would disturb the users of a running one.
-            return asksForHelp() || isOnRunning ?
-                run(new ExchangeParts(SourceTree.find(), bench.instance()).isolationBenchCommand(arguments)) :
-                runOnOwn("isolation", NODES_AND_GATEWAY, AS_IT_IS, (parts) -> parts.isolationBenchCommand(arguments));
+            return LoadPreset.ISOLATION.command(instance, arguments);
+        }
+
+        @Override
+        int measure()
+        {
+            return isOnRunning ? runOnUsersExchange() : own.run((exchange) -> runOn(own.instance()));
+        }
+    }
+
+    @Command(name = "keys", description = "Time the creation of API keys: load keys, on a temporary exchange.")
+    static final class Keys extends ExchangeForwarder
+    {
+        @Mixin
+        private BenchExchange own;
+
+        @Override
+        List<String> command(final Instance instance)
+        {
+            return LoadPreset.KEYS.command(instance, arguments);
+        }
+
+        @Override
+        int measure()
+        {
+            return own.run((exchange) -> runOn(own.instance()));
+        }
+    }
+
+    @Command(name = "feed",
+        description = "Measure the feed's latency and rate: load feed, on three temporary nodes and one feed.")
+    static final class Feed extends ExchangeForwarder
+    {
+        @Mixin
+        private BenchExchange own;
+
+        @Option(names = "--profile", paramLabel = "durable|fast", split = ",", defaultValue = "durable,fast",
+            description = "The nodes' profiles. Default: both, in turn")
+        private List<Profile> profiles;
+
+        @Override
+        List<String> command(final Instance instance)
+        {
+            return LoadPreset.FEED.command(instance, arguments);
+        }
+
+        @Override
+        int measure()
+        {
+            int code = 0;
+            for (int i = 0; i < profiles.size() && 0 == code; i++)
+            {
+                System.out.println("profile " + profiles.get(i));
+                code = own.run(InstanceSettings.create(Ports.pickFree(), profiles.get(i)), (exchange) ->
+                {
+                    exchange.setFeed(true);
+                    return Set.of(Instance.node(0), Instance.node(1), Instance.node(2), Instance.FEEDS.get(0));
+                }, (exchange) -> runOn(own.instance()));
+            }
+            return code;
+        }
+    }
+
+    @Command(name = "idle",
+        description = "Print the CPU time of each process of the running exchange, as load idle does. With --dir it " +
+            "can measure an exchange started from another checkout.")
+    static final class Idle extends ExchangeForwarder
+    {
+        @Override
+        List<String> command(final Instance instance)
+        {
+            return LoadPreset.IDLE.command(instance, arguments);
+        }
+
+        @Override
+        int measure()
+        {
+            return runOnUsersExchange();
         }
     }
 
     @Command(name = "settlement", description = "Measure the bridge, and the cost of a trade.")
-    static final class Settlement extends Forwarder
+    static final class Settlement extends ExchangeForwarder
     {
+        @Mixin
+        private BenchExchange own;
+
         /** The benchmark's own help describes it. */
         @Option(names = "--cql-nodes", hidden = true)
         private int cqlNodes = 1;
 
         @Override
-        public Integer call()
+        List<String> command(final Instance instance)
         {
-            if (asksForHelp())
-            {
-                return run(ToolCommandFactory.settlementBench(SourceTree.find(), arguments));
-            }
-            if (1 != cqlNodes && StoreLayout.REPLICAS != cqlNodes)
-            {
-                throw new ParameterException(bench.spec.commandLine(), "--cql-nodes: must be 1 or 3, not " + cqlNodes);
-            }
+            return isHelp ? ToolCommandFactory.settlementBench(SourceTree.find(), arguments) :
+                new ExchangeParts(SourceTree.find(), instance).settlementBenchCommand(arguments);
+        }
+
+        @Override
+        int measure()
+        {
+            bench.require(
+                1 == cqlNodes || StoreLayout.REPLICAS == cqlNodes, "--cql-nodes: must be 1 or 3, not " + cqlNodes);
             final StoreLayout stores = new StoreLayout(1, cqlNodes);
             final List<String> servers = stores.isSecured() ? stores.processes(Instance.CASSANDRA) : stores.processes();
-            return runOnOwn("settlement", stores, Set.copyOf(servers), (exchange, instance) ->
+            return own.run(BenchExchange.installed().withStores(stores), (exchange) ->
             {
-                exchange.writeSettings(Instance.BRIDGE, bridgeSettings(stores, instance));
-                exchange.up(Set.copyOf(servers));
+                exchange.writeSettings(Instance.BRIDGE, bridgeSettings(stores, own.instance()));
+                return Set.copyOf(servers);
+            }, (exchange) ->
+            {
                 arguments.add("--cql-nodes=" + cqlNodes);
                 servers.forEach((server) -> arguments.add((Instance.KAFKA.equals(server) ? "--kafka-pid=" :
                     "--cql-pid=") + exchange.supervisor().livePid(server).orElseThrow()));
-            }, (parts) -> parts.settlementBenchCommand(arguments));
+                return runOn(own.instance());
+            });
         }
 
         /** The benchmark owns every shard that it may write. A temporary ring keeps its built-in superuser. */
@@ -299,40 +368,8 @@ public final class BenchCommand extends BaseCommand
         return InstanceOption.instanceIn(dir);
     }
 
-    private int load(final String className, final Record options)
-    {
-        return SystemTestLoader.run("io.lockstep.deploy.bench." + className,
-            spec.commandLine().getParseResult().subcommand().commandSpec(), options);
-    }
-
     static int run(final List<String> command)
     {
         return Foreground.run("bench", new ProcessBuilder(command).inheritIO(), TIMEOUT_MS);
-    }
-
-    private static int runOnOwn(
-        final String what, final Set<String> processes,
-        final BiConsumer<LocalExchange, Instance> preparation, final Function<ExchangeParts, List<String>> command)
-    {
-        return runOnOwn(what, StoreLayout.SINGLE, processes, preparation, command);
-    }
-
-    private static int runOnOwn(
-        final String what, final StoreLayout stores, final Set<String> processes,
-        final BiConsumer<LocalExchange, Instance> preparation, final Function<ExchangeParts, List<String>> command)
-    {
-        final SourceTree sources = SourceTree.find();
-        final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("bench-" + what));
-        final int[] code = {1};
-        new TemporaryExchange(sources, instance).use(
-            InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST).withStores(stores), (exchange) ->
-            {
-                System.err.println("starting a temporary exchange");
-                preparation.accept(exchange, instance);
-                exchange.up(processes);
-                code[0] = run(command.apply(new ExchangeParts(sources, instance)));
-                return true;
-            });
-        return code[0];
     }
 }
