@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceLock;
 import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.OverrideReporter;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.PidFile;
 import io.lockstep.deploy.process.Progress;
@@ -75,7 +76,8 @@ public final class ChaosRunner implements IntSupplier
             try
             {
                 return preset.scenario(instance, exchange, reason)
-                    .run(preset.journal, progress, options.seed(), options.minutes());
+                    .run(preset.journal, progress, options.seed(), options.minutes(), () ->
+                    OverrideReporter.ofTemporaryExchange(instance, exchange.runningNames()).forEach(progress::say));
             }
             finally
             {

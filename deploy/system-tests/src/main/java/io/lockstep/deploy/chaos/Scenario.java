@@ -35,12 +35,16 @@ record Scenario(
      *
      * @param seed of the first round. Later rounds have the following seeds.
      * @param minutes after which no new fault starts.
+     * @param onStarted runs once the processes are up.
      */
-    boolean run(final FaultJournal journal, final Progress progress, final long seed, final long minutes)
+    boolean run(
+        final FaultJournal journal, final Progress progress, final long seed, final long minutes,
+        final Runnable onStarted)
     {
         try (topology; workload)
         {
             topology.start(first);
+            onStarted.run();
             final long deadlineMs = progress.elapsedMs() + TimeUnit.MINUTES.toMillis(minutes);
             boolean isWell = false;
             int outageCount = 0;

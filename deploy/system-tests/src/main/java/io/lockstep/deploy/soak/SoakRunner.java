@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
+import io.lockstep.deploy.parts.OverrideReporter;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.Await;
@@ -66,6 +67,7 @@ public final class SoakRunner implements IntSupplier
             write(instance.ownSettings(Instance.NODE), NODE_SETTINGS);
             write(folder.resolve("load.log"), "");
             exchange.up(new TreeSet<>(instance.processNames()));
+            OverrideReporter.ofTemporaryExchange(instance, exchange.runningNames()).forEach(progress::say);
             return PrometheusProcess.during(
                 instance.config("prometheus.yml"), metrics, folder.resolve("prometheus.log"),
                 (prometheus) -> tradeAndReport(sources, instance, progress, prometheus, folder));
