@@ -111,7 +111,10 @@ public final class BenchCommand extends BaseCommand
         final List<String> arguments = new ArrayList<>();
     }
 
-    /** A benchmark that drives an exchange. Its help has the launcher's options, and then those of its own JVM. */
+    /**
+     * A benchmark that drives an exchange. By default it is the {@link LoadPreset} of its name, on the running one.
+     * Its help has the launcher's options, and then those of its own JVM.
+     */
     @Command(sortOptions = false, footer = "")
     private abstract static class ExchangeForwarder extends Forwarder
     {
@@ -124,9 +127,15 @@ public final class BenchCommand extends BaseCommand
         @Spec
         private CommandSpec spec;
 
-        abstract List<String> command(Instance instance);
+        List<String> command(final Instance instance)
+        {
+            return LoadPreset.named(spec.name()).orElseThrow().command(instance, arguments);
+        }
 
-        abstract int measure();
+        int measure()
+        {
+            return runOnUsersExchange();
+        }
 
         @Override
         public final Integer call()
@@ -216,42 +225,11 @@ public final class BenchCommand extends BaseCommand
         }
     }
 
-    @Command(name = "isolation",
-        description = "Measure one user's latency while another floods the gateway: load isolation, on a temporary " +
-            "exchange.")
-    static final class Isolation extends ExchangeForwarder
+    /** Runs the {@link LoadPreset} of its name on a temporary exchange. */
+    private abstract static class PresetForwarder extends ExchangeForwarder
     {
         @Mixin
-        private BenchExchange own;
-
-        /** The released form of {@code load isolation}. */
-        @Option(names = "--running", hidden = true)
-        private boolean isOnRunning;
-
-        @Override
-        List<String> command(final Instance instance)
-        {
-            return LoadPreset.ISOLATION.command(instance, arguments);
-        }
-
-        @Override
-        int measure()
-        {
-            return isOnRunning ? runOnUsersExchange() : own.run((exchange) -> runOn(own.instance()));
-        }
-    }
-
-    @Command(name = "keys", description = "Time the creation of API keys: load keys, on a temporary exchange.")
-    static final class Keys extends ExchangeForwarder
-    {
-        @Mixin
-        private BenchExchange own;
-
-        @Override
-        List<String> command(final Instance instance)
-        {
-            return LoadPreset.KEYS.command(instance, arguments);
-        }
+        BenchExchange own;
 
         @Override
         int measure()
@@ -260,22 +238,34 @@ public final class BenchCommand extends BaseCommand
         }
     }
 
+    @Command(name = "isolation",
+        description = "Measure one user's latency while another floods the gateway: load isolation, on a temporary " +
+            "exchange.")
+    static final class Isolation extends PresetForwarder
+    {
+        /** The released form of {@code load isolation}. */
+        @Option(names = "--running", hidden = true)
+        private boolean isOnRunning;
+
+        @Override
+        int measure()
+        {
+            return isOnRunning ? runOnUsersExchange() : super.measure();
+        }
+    }
+
+    @Command(name = "keys", description = "Time the creation of API keys: load keys, on a temporary exchange.")
+    static final class Keys extends PresetForwarder
+    {
+    }
+
     @Command(name = "feed",
         description = "Measure the feed's latency and rate: load feed, on three temporary nodes and one feed.")
-    static final class Feed extends ExchangeForwarder
+    static final class Feed extends PresetForwarder
     {
-        @Mixin
-        private BenchExchange own;
-
         @Option(names = "--profile", paramLabel = "durable|fast", split = ",", defaultValue = "durable,fast",
             description = "The nodes' profiles. Default: both, in turn")
         private List<Profile> profiles;
-
-        @Override
-        List<String> command(final Instance instance)
-        {
-            return LoadPreset.FEED.command(instance, arguments);
-        }
 
         @Override
         int measure()
@@ -299,17 +289,6 @@ public final class BenchCommand extends BaseCommand
             "can measure an exchange started from another checkout.")
     static final class Idle extends ExchangeForwarder
     {
-        @Override
-        List<String> command(final Instance instance)
-        {
-            return LoadPreset.IDLE.command(instance, arguments);
-        }
-
-        @Override
-        int measure()
-        {
-            return runOnUsersExchange();
-        }
     }
 
     @Command(name = "settlement", description = "Measure the bridge, and the cost of a trade.")
