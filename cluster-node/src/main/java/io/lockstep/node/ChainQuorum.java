@@ -60,11 +60,19 @@ final class ChainQuorum
         joinedPosition = NOT_JOINED;
     }
 
-    /** Counts a peer as agreeing that cannot be compared, because its release or its firewall does not allow that. */
+    /**
+     * Notes a peer that cannot be compared, because its release or its firewall does not allow that. It counts as
+     * agreeing until the next doubt, but not against a peer that differs.
+     */
     void onIncomparable(final int nodeId)
     {
-        matchedPositions.put(nodeId, NOT_JOINED - 1);
-        update();
+        differing.remove(nodeId);
+        final long position = joinedPosition;
+        if (NOT_JOINED != position && differing.isEmpty())
+        {
+            matchedPositions.put(nodeId, Math.max(position, doubtedPosition));
+            update();
+        }
     }
 
     /**

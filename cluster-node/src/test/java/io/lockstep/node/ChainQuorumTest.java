@@ -41,6 +41,11 @@ class ChainQuorumTest
         "3, joined:64 old:1,                    true",
         "3, old:1,                              false",
         "3, joined:64 old:1 1!96,               false",
+        // An earlier release must answer anew after a catch-up, and does not outvote a peer that differs.
+        "3, joined:64 old:2 FOLLOWER_CATCHUP:64 joined:128, false",
+        "3, joined:64 old:2 FOLLOWER_CATCHUP:64 joined:128 old:2, true",
+        "3, joined:64 old:2 1!96 old:2,         false",
+        "3, joined:64 1!96 old:1,               true",
         "5, joined:64 1=64,                     false",
         "5, joined:64 1=64 4=96,                true"})
     void shouldBeConfirmedOnlyByAMajorityAfterTheLastDoubt(

@@ -274,11 +274,16 @@ class StorageRepairTest
                 new ExchangeClusteredService(status, (events) -> droppingEvents(events, () -> id == faulty.get()))));
             final int former = cluster.awaitReady();
             final TestTrading trading = setUp(cluster);
-            // It has led, so a majority has confirmed it. Its next comparison never comes.
             final int leader = moveLeader(cluster, (former + 1) % NODES);
             final ExchangeNode node = cluster.node(former);
-            field(node, "divergenceMonitor", AutoCloseable.class).close();
+            whileInElection(node, () -> deposit(trading, "intact"));
+            cluster.awaitEvent(cluster.node(leader).status().eventSeq());
+            cluster.awaitReady();
+            assertEquals(former, moveLeader(cluster, former), "a majority has confirmed it again");
+            moveLeader(cluster, leader);
 
+            // The election comes before the next comparison.
+            field(node, "divergenceMonitor", AutoCloseable.class).close();
             whileInElection(node, () ->
             {
                 faulty.set(former);
