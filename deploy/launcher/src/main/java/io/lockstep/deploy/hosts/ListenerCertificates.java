@@ -11,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
@@ -61,19 +62,27 @@ final class ListenerCertificates
     {
         final String text = bundle.files().get(path).text();
         final List<byte[]> chain = blocks(text, "CERTIFICATE");
-        final X509Certificate leaf;
+        final List<X509Certificate> parsed = new ArrayList<>();
         try
         {
             if (chain.isEmpty() || chain.size() != text.split("-----BEGIN CERTIFICATE", -1).length - 1)
             {
                 throw new CertificateException("a certificate is missing or cut");
             }
-            leaf = (X509Certificate)CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(chain.get(0)));
+            for (final byte[] encoded : chain)
+            {
+                parsed.add((X509Certificate)CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(encoded)));
+            }
         }
         catch (final CertificateException ex)
         {
             throw failure(path, "must hold whole certificates in PEM: " + ex.getMessage());
+        }
+        final X509Certificate leaf = parsed.get(0);
+        if (!SIGNATURES.containsKey(leaf.getPublicKey().getAlgorithm()))
+        {
+            throw failure(path, "must certify an RSA or EC key, not " + leaf.getPublicKey().getAlgorithm());
         }
         final Date now = new Date();
         if (now.before(leaf.getNotBefore()) || now.after(leaf.getNotAfter()))
@@ -100,7 +109,7 @@ final class ListenerCertificates
         final byte[] message = algorithm.getBytes(StandardCharsets.US_ASCII);
         try
         {
-            final Signature signature = Signature.getInstance(SIGNATURES.getOrDefault(algorithm, algorithm));
+            final Signature signature = Signature.getInstance(SIGNATURES.get(algorithm));
             signature.initSign(KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(key)));
             signature.update(message);
             final byte[] signed = signature.sign();

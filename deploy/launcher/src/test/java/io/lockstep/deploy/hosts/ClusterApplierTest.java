@@ -155,6 +155,8 @@ class ClusterApplierTest
         Files.writeString(key, second);
         Files.writeString(chain, second + first.substring(0, 100));
         assertCertificateRejected("keys/chain.pem: must hold whole certificates in PEM");
+        Files.writeString(chain, second + first.replaceFirst("\n.*\n", "\n"));
+        assertCertificateRejected("keys/chain.pem: must hold whole certificates in PEM");
 
         Files.writeString(chain, second);
         assertEquals("g1 g2", apply(null, Mode.APPLY));
