@@ -148,12 +148,10 @@ final class InstalledPreset extends Preset
             return true;
         }
         topology.network().setSlow(false);
-        if (null == installed.release())
-        {
-            new OperatingCommandRunner(topology, instance, progress).run();
-        }
+        final boolean haveCommandsWorked =
+            null != installed.release() || new OperatingCommandRunner(topology, instance, progress).run();
         new RunbookRunner(topology, instance, progress).run();
-        return new StoreChecker(topology, progress).check();
+        return new StoreChecker(topology, progress).check() && haveCommandsWorked;
     }
 
     private boolean checkHosts(final InstalledTopology topology)

@@ -2,7 +2,6 @@ package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.deploy.chaos.topology.OperatingCommands.Step;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.util.UncheckedIo;
 
@@ -17,6 +16,7 @@ import java.util.List;
 public final class OperatingCommandRunner
 {
     private static final String MANUAL = "/usr/share/lockstep/docs/";
+    private static final int LINES_SHOWN = 40;
     private static final String EXIT = "exit code ";
 
     private final InstalledTopology topology;
@@ -32,8 +32,8 @@ public final class OperatingCommandRunner
         operator = new OperatorMachine(topology, instance);
     }
 
-    /** @throws CommandFailure at the end, if a command has failed, or if the manual names one that has no step. */
-    public void run()
+    /** Returns false if a command has failed, or if the manual names one that has no step. */
+    public boolean run()
     {
         for (final String page : OperatingCommands.PAGES)
         {
@@ -54,12 +54,10 @@ public final class OperatingCommandRunner
         {
             check(step.withDir(), "with --dir", operator.output(reportingExit(operator.typed(step.command()))));
         }
-        if (!failures.isEmpty())
-        {
-            throw new CommandFailure(failures.size() + " operating commands have failed: " + failures);
-        }
-        progress.say(OperatingCommands.steps().size() + " operating commands work on the hosts and with --dir, in " +
+        progress.say(!failures.isEmpty() ? "FAIL " + failures.size() + " operating commands: " + failures :
+            OperatingCommands.steps().size() + " operating commands work on the hosts and with --dir, in " +
             (progress.elapsedMs() - beginMs) / 1_000 + " s");
+        return failures.isEmpty();
     }
 
     private List<String> onHost(final String process, final String command)
@@ -77,7 +75,8 @@ public final class OperatingCommandRunner
         if (!lines.contains(EXIT + step.exitCode()) || lines.stream().noneMatch((line) -> line.contains(step.output())))
         {
             fail("lockstep " + step.command() + " " + where);
-            lines.subList(Math.max(0, lines.size() - 12), lines.size()).forEach((line) -> progress.say("    " + line));
+            lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size())
+                .forEach((line) -> progress.say("    " + line));
         }
     }
 

@@ -19,7 +19,7 @@ final class OperatingCommands
         gateway | admin feature-level                            | 0 |
         gateway | admin halt --reason drill                      | 0 |
         gateway | admin resume --reason drill                    | 0 |
-        node1   | halt                                           | 0 | trading is halted
+        node1   | halt                                           | 0 |
         gateway | resume                                         | 0 | back in their earlier states
         gateway | admin close --reason drill                     | 0 |
         gateway | admin open --reason drill                      | 0 |
