@@ -40,8 +40,6 @@ class ReleasedHelpTest
     /** Defaults that were changed on purpose. A file that names the old value keeps it. */
     private static final Set<String> CHANGED_DEFAULTS =
         Set.of("idle is park by default", "snapshot.mode is pause by default");
-    /** With it, bench cluster reported rates that no installation has. The option still takes that value. */
-    private static final String CORRECTED_DEFAULT = "--datagram is 8192 by default";
     private static final Map<String, List<String>> PROCESSES = Map.of(
         "ExchangeNode", List.of("cluster-node", "io.lockstep.node.ExchangeNode"),
         "GatewayServer", List.of("client-gateway/gateway", "io.lockstep.gateway.GatewayServer"),
@@ -99,7 +97,6 @@ class ReleasedHelpTest
         final String command = released.getFileName().toString().replaceAll("^lockstep-?|\\.txt$", "");
         final Set<String> promises = CommandHelp.promises(Files.readString(released));
         promises.removeAll(CommandHelp.promises(help(command)));
-        promises.remove(CORRECTED_DEFAULT);
         assertEquals(Set.of(), promises, "gone from lockstep " + command);
     }
 
