@@ -67,6 +67,8 @@ final class ClusterPreset extends Preset
     @Override
     Scenario scenario(final Instance instance, final LocalExchange exchange, final String reasonNotIsolated)
     {
+        // The published fail-over times come from this preset, so its nodes have an installation's datagrams.
+        instance.setOverlay(false);
         // Disk faults spend their time on starts of nodes, and do not measure the first orders after one.
         final boolean hasQuickStarts = plan.numbers().keySet().stream().allMatch(DiskFaultExecutor::executes);
         final Runnable startNodes = () ->
