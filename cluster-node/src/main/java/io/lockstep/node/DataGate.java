@@ -8,6 +8,7 @@ import io.lockstep.node.integrity.TruncationGuard;
 import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.RestoreGuard;
+import io.lockstep.restore.CreationMarker;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.status.NodeStatus;
 
@@ -34,6 +35,7 @@ final class DataGate
     private final NodeStorage storage;
     private final Path dataDir;
     private final CatchUpMarker marker;
+    private final CreationMarker creation;
     /** The peers that had a log when they last answered, by their index among the peers. */
     private final Set<Integer> peersWithLog = new HashSet<>();
     private long nextRepairNs;
@@ -46,6 +48,7 @@ final class DataGate
         this.storage = storage;
         dataDir = configuration.dataDir();
         marker = new CatchUpMarker(dataDir);
+        creation = new CreationMarker(dataDir);
     }
 
     /** What the node tells its peers. Until its data is verified, it must not pass for empty. */
@@ -146,14 +149,16 @@ final class DataGate
             }
         }
 
-        if (peersWithLog.isEmpty() && !marker.isOfLoss() && configuration.peers().createsCluster())
+        final boolean mayCreate = configuration.peers().createsCluster() || creation.exists();
+        if (peersWithLog.isEmpty() && !marker.isOfLoss() && mayCreate)
         {
             return null;
         }
         if (mayWait && null == leaderStatus())
         {
             return peersWithLog.isEmpty() && !marker.isOfLoss() ?
-                "has no data, and start.creates.cluster is false. Mount its disk, or run: lockstep restore BACKUP" :
+                "has no data, and start.creates.cluster is false. Mount its disk, or run: lockstep restore BACKUP. " +
+                "Only for a new exchange, run: touch " + dataDir.resolve(CreationMarker.FILE) :
                 "has no data, but the cluster has a log. Mount its disk, if that is missing. " + advice();
         }
         setAside();
@@ -242,6 +247,10 @@ final class DataGate
      */
     void onStart(final List<String> others)
     {
+        if (finding.logEnd() > 0 || marker.isOfLoss())
+        {
+            creation.clear();
+        }
         if (State.EMPTY == finding.state() && !marker.isOfLoss())
         {
             if (others.stream().allMatch(ElectionJoinGate.EMPTY::equals))

@@ -3,6 +3,9 @@ package io.lockstep.node;
 import io.aeron.CommonContext;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.node.storage.EventPurger;
+import io.lockstep.restore.CreationMarker;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -105,9 +108,10 @@ public record NodeConfiguration(
     private static final Setting<Long> SCRUB_RATE = KEYS.add(
         "scrub.mb.per.second", Rule.number(0, 10_000, "MB/s"), Long.toString(Upkeep.DEFAULT_SCRUB_RATE),
         "rate at which the node reads its files in the background to find and repair damage; 0 for no scrub");
-    private static final Setting<Boolean> CREATES_CLUSTER = KEYS.add("start.creates.cluster", Rule.flag(), "true",
-        "whether a node without data creates a cluster if no peer has a log; set false after the first start, so " +
-        "that nodes which have all lost their disks wait for a restore");
+    private static final Setting<Defaults> DEFAULTS = KEYS.addDefaults();
+    private static final Setting<Boolean> CREATES_CLUSTER = KEYS.add(ChangedDefault.CLUSTER_CREATION, Rule.flag(),
+        "whether a node without data creates a cluster if no peer has a log. Otherwise that needs the file " +
+        CreationMarker.FILE + " in data.dir, so nodes that have all lost their disks wait for a restore");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
         "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
         "have elected a leader");

@@ -3,6 +3,7 @@ package io.lockstep.node;
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.net.StatusServer;
 import io.lockstep.node.integrity.CatchUpMarker;
+import io.lockstep.restore.CreationMarker;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
@@ -142,6 +143,31 @@ class ElectionJoinGateTest
     }
 
     /** No peer serves a status here, so none is a confirmed leader. */
+    @ParameterizedTest
+    @CsvSource({
+        "0.7, false, empty empty, true",
+        "0.8, false, empty empty, false",
+        "0.8, true,  empty empty, true",
+        "0.8, true,  runs empty,  false"})
+    void shouldCreateAClusterWithTheLatestDefaultsOnlyInAMarkedFolder(
+        final String defaults, final boolean isMarked, final String standings, final boolean mayStart)
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            cluster.configure(Map.of("defaults", defaults));
+            final NodeConfiguration configuration = configuration(cluster, 0);
+            try (NodeStorage storage = new NodeStorage(configuration))
+            {
+                if (isMarked)
+                {
+                    new CreationMarker(configuration.dataDir()).mark();
+                }
+                final String obstacle = new DataGate(configuration, storage).poll(standings(standings), true);
+                assertEquals(mayStart, null == obstacle, obstacle);
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         // The first start.

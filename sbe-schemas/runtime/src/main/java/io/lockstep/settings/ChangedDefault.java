@@ -46,9 +46,9 @@ public enum ChangedDefault
     OPERATIONS_KEY("operations.key", "", V0_7, "admin", "cashier",
         "the bridge holds the administrator's key",
         "Point the bridge's `operations.key.file` to `cashier.key`"),
-    CLUSTER_CREATION("start.creates.cluster", "", V0_8, "true", "false",
+    CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
-        "Set it on the nodes after the first start, and after the last chance of a rollback to 0.7.0");
+        "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback");
 
     private final String key;
     private final String process;

@@ -43,8 +43,11 @@ final class BundleAssembler
     {
         final SortedMap<String, Content> files = new TreeMap<>();
         final List<Role> roles = cluster.roles(host);
+        final boolean createsCluster =
+            offersGenesis && roles.contains(Role.NODE) && cluster.defaults().needsCreationMarker();
         files.put(HostFiles.IDENTITY, new Content(Access.PUBLIC,
-            "name=" + host + "\nroles=" + roles.stream().map(Role::word).collect(Collectors.joining(",")) + "\n"));
+            "name=" + host + "\nroles=" + roles.stream().map(Role::word).collect(Collectors.joining(",")) + "\n" +
+            (createsCluster ? HostFiles.CREATES_CLUSTER + "=true\n" : "")));
         files.put(HostFiles.DESCRIPTION, new Content(Access.PUBLIC, cluster.text()));
         files.put(HostFiles.FIREWALL, new Content(Access.PUBLIC, Firewall.rules(cluster, host)));
         if (!cluster.tunnels().isEmpty())

@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.SecretFile;
 import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.restore.CreationMarker;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Rule;
@@ -200,6 +201,8 @@ public final class ClusterDirectory
         if (previous.values().isEmpty() && !site.offersGenesis(cluster))
         {
             out.accept("The keys were adopted, so no gateway starts a new exchange. If this one has never run, " +
+                (cluster.defaults().needsCreationMarker() ?
+                "create the file " + CreationMarker.FILE + " in each node's data.dir, and " : "") +
                 "start it with: lockstep admin genesis " + cluster.get(ClusterDescription.CHAIN_ID));
         }
     }

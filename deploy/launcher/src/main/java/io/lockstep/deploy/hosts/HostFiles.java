@@ -23,6 +23,8 @@ final class HostFiles
     static final String ETC = "/etc/lockstep/";
     static final String DATA = "/var/lib/lockstep/";
     static final String IDENTITY = ETC + "host.properties";
+    /** The key in {@link #IDENTITY} that lets the first start of a host's node create the cluster. */
+    static final String CREATES_CLUSTER = "creates.cluster";
     static final String DESCRIPTION = ETC + ClusterDescription.FILE;
     static final String FIREWALL = ETC + "firewall.nft";
     static final String PRINCIPALS = ETC + "principals.properties";

@@ -3,6 +3,7 @@ package io.lockstep.deploy.hosts;
 import io.lockstep.deploy.hosts.Bundle.Access;
 import io.lockstep.deploy.hosts.Bundle.Content;
 import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.restore.CreationMarker;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -79,6 +80,11 @@ public final class HostJoiner
     /** Starts the host's processes, and does not wait until they are ready. Returns those that it has (re)started. */
     public List<Role> start()
     {
+        if (bundle.properties(HostFiles.IDENTITY).containsKey(HostFiles.CREATES_CLUSTER) &&
+            !state.containsKey(Role.NODE.unit()))
+        {
+            markNewDataFolder();
+        }
         final List<Role> started = new ArrayList<>();
         for (final Role role : bundle.roles())
         {
@@ -88,6 +94,15 @@ public final class HostJoiner
             }
         }
         return started;
+    }
+
+    /** Only before the first start on this host, so that a bundle does not take a lost disk for a new one. */
+    private void markNewDataFolder()
+    {
+        final String dataDir = bundle.properties(Role.NODE.settingsFile()).get(Role.NODE.dataKey);
+        system.require(HostDeployment.asService(
+            List.of("install", "-D", "-m", "600", "/dev/null", dataDir + "/" + CreationMarker.FILE))
+            .toArray(String[]::new));
     }
 
     boolean isRunning(final Role role)

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.instance;
 
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.restore.CreationMarker;
 import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
 
@@ -79,6 +80,12 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
         return stored;
     }
 
+    /** Whether empty nodes create a cluster only in folders with a {@link CreationMarker}. */
+    public boolean needsCreationMarker()
+    {
+        return CLUSTER_CREATION.newValue().equals(valueOf(CLUSTER_CREATION));
+    }
+
     public SetUpDefaults afterGenesis()
     {
         return new SetUpDefaults(release, kept, true);
@@ -142,10 +149,6 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
                 settings.put(change.key(), valueOf(change));
             }
         });
-        if (Instance.NODE.equals(process) && hasRun && release.has(CLUSTER_CREATION))
-        {
-            settings.put(CLUSTER_CREATION.key(), CLUSTER_CREATION.newValue());
-        }
         return settings;
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
+import io.lockstep.restore.CreationMarker;
 import io.lockstep.tools.roles.ProcessRole;
 
 import java.nio.file.Path;
@@ -69,7 +70,16 @@ public final class ExchangeParts
             .classesFrom(archives, Instance.NODE, 0 == node)
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
         return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node),
-            () -> writeConfig(ProcessRole.NODE, node, hasStores));
+            () -> prepareNode(node, hasStores));
+    }
+
+    private void prepareNode(final int node, final boolean hasStores)
+    {
+        writeConfig(ProcessRole.NODE, node, hasStores);
+        if (instance.defaults().needsCreationMarker() && !instance.defaults().hasRun())
+        {
+            new CreationMarker(instance.data(Instance.node(node))).mark();
+        }
     }
 
     /** Writes the configuration of a process, with the operator's own settings last, and returns its path. */

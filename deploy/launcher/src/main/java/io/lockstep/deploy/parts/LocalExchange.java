@@ -16,7 +16,6 @@ import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;
-import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
 
 import java.nio.file.Path;
@@ -409,7 +408,7 @@ public final class LocalExchange
     private void ensureGenesis()
     {
         final String done = genesis.ensure(instance);
-        if (instance.defaults().release().has(ChangedDefault.CLUSTER_CREATION) && !instance.defaults().hasRun())
+        if (instance.defaults().needsCreationMarker() && !instance.defaults().hasRun())
         {
             instance.save(instance.settings(), instance.defaults().afterGenesis());
         }

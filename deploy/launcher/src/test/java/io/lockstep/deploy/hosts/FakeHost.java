@@ -78,6 +78,11 @@ final class FakeHost implements HostSystem
         {
             return new Result(true, "the log of " + command[command.length - 1]);
         }
+        if ("runuser".equals(command[0]) && List.of(command).contains("install"))
+        {
+            write(command[command.length - 1], "");
+            return new Result(true, "");
+        }
         final String unit = command[command.length - 1];
         final String action = command[1] + " " + unit;
         if (action.equals(failingAction))

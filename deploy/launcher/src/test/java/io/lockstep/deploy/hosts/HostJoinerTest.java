@@ -1,6 +1,8 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.restore.CreationMarker;
+import io.lockstep.settings.Defaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +62,25 @@ class HostJoinerTest
 
         assertEquals(List.of(), host.join(bundle(shared())));
         assertEquals(List.of(), host.actions);
+    }
+
+    @Test
+    void shouldLetANodeWithTheLatestDefaultsCreateAClusterOnlyAtItsFirstJoin() throws IOException
+    {
+        final Path marker = host.at("/var/lib/lockstep/node/" + CreationMarker.FILE);
+        final Bundle bundle = bundle(shared().defaults(Defaults.V0_8));
+        assertEquals("0.8", bundle.properties(Role.NODE.settingsFile()).get(Defaults.KEY));
+
+        host.join(bundle);
+        assertTrue(Files.deleteIfExists(marker));
+        host.run("systemctl", "stop", Role.NODE.unit());
+        host.join(bundle);
+        assertTrue(Files.notExists(marker), "a lost disk");
+
+        host = new FakeHost(dir.resolve("other"), "192.0.2.10");
+        TestClusters.directory(dir.resolve("exchange")).replace("n0", null, null);
+        host.join(Bundle.read(TestClusters.directory(dir.resolve("exchange")).bundle("n0")));
+        assertTrue(Files.notExists(host.at("/var/lib/lockstep/node")), "a replacement");
     }
 
     @Test

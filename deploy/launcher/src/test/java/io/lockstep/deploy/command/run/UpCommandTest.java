@@ -146,7 +146,8 @@ class UpCommandTest
         final List<String> said = new ArrayList<>();
         new DefaultsChanger(new Instance(dir), Defaults.V0_7).apply(said::add);
         assertEquals("fix.contradictions changes from reject to ignore", said.get(0));
-        assertTrue(said.get(1).startsWith("execution.ids stays event, because"), said.toString());
+        assertEquals("start.creates.cluster changes from false to true", said.get(1));
+        assertTrue(said.get(2).startsWith("execution.ids stays event, because"), said.toString());
     }
 
     @Test
