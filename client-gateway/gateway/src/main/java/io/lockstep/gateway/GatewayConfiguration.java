@@ -478,6 +478,17 @@ public final class GatewayConfiguration
         return values.get(GENESIS_CHAIN_ID);
     }
 
+    /** Null if the configuration names no release. */
+    Defaults namedDefaults()
+    {
+        return values.get(DEFAULTS);
+    }
+
+    boolean setsExecutionIds()
+    {
+        return values.isSet(EXECUTION_IDS);
+    }
+
     ExecutionIds executionIds()
     {
         return values.get(EXECUTION_IDS);

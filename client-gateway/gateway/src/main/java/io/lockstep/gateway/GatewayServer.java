@@ -297,6 +297,7 @@ public final class GatewayServer implements AutoCloseable
             }
             configuration.warnings().forEach(LOGGER::warn);
             Preflight.atStart(configuration.plan(false), LOGGER::info, LOGGER::warn);
+            ExecutionIdsGuard.check(configuration);
             serve(configuration);
             return 0;
         }

@@ -131,6 +131,54 @@ class GatewayConfigurationTest
         assertEquals(followsChains, new GatewayConfiguration(properties).fix().followsChains());
     }
 
+    /** A dash stands for a start of release 0.7.0, which leaves only its model. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "testing=false        | defaults=0.8                      | must stay event, not report",
+        "defaults=0.6         | defaults=0.8                      | must stay event, not report",
+        "defaults=0.8         | testing=false                     | must stay report, not event",
+        "defaults=0.8         | defaults=0.8 execution.ids=event  | must stay report, not event",
+        "-                    | defaults=0.8                      | required beside defaults",
+        "-                    | defaults=0.8 execution.ids=event  |",
+        "-                    | execution.ids=report              |",
+        "defaults=0.7         | defaults=0.8                      |",
+        "defaults=0.6         | defaults=0.8 execution.ids=event  |",
+        "execution.ids=report | defaults=0.8                      |",
+        "testing=false        | execution.ids=report              |",
+        "execution.ids=report | testing=false                     |"})
+    void shouldRejectAnEditThatRenumbersPastReportsUnlessTheLastReleaseAllowedIt(
+        final String before, final String after, final String error, @TempDir final Path folder) throws IOException
+    {
+        properties.setProperty("model.file", folder.resolve("model").toString());
+        if (!"-".equals(before))
+        {
+            ExecutionIdsGuard.check(with(before));
+        }
+        Files.createFile(folder.resolve("model"));
+        final GatewayConfiguration edited = with(after);
+
+        for (int start = 0; start < 2; start++)
+        {
+            if (null == error)
+            {
+                ExecutionIdsGuard.check(edited);
+            }
+            else
+            {
+                final String message =
+                    assertThrows(IllegalArgumentException.class, () -> ExecutionIdsGuard.check(edited)).getMessage();
+                assertTrue(message.startsWith("execution.ids: " + error), message);
+            }
+        }
+    }
+
+    private GatewayConfiguration with(final String lines) throws IOException
+    {
+        final Properties all = (Properties)properties.clone();
+        all.load(new StringReader(lines.replace(' ', '\n')));
+        return new GatewayConfiguration(all);
+    }
+
     @Test
     void shouldLetASingleKeyOverrideTheReleaseAndRejectAnUnknownRelease()
     {

@@ -1,0 +1,70 @@
+package io.lockstep.gateway;
+
+import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
+import io.lockstep.settings.SettingsException;
+import io.lockstep.util.UncheckedIo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Properties;
+
+/**
+ * Remembers a gateway's scheme of execution ids beside its model, and rejects a start that would renumber the reports
+ * that customers have stored. Release 0.7.0 allowed a switch, so one without the key {@code defaults} is only logged.
+ */
+final class ExecutionIdsGuard
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ExecutionIdsGuard.class);
+    private static final String KEY = ChangedDefault.EXECUTION_IDS.key();
+
+    private ExecutionIdsGuard()
+    {
+    }
+
+    /** @throws SettingsException if the scheme changes, or may change. Nothing is written then. */
+    static void check(final GatewayConfiguration configuration)
+    {
+        final Path file = Path.of(configuration.modelFile() + ".ids");
+        final Properties last = Files.exists(file) ? UncheckedIo.properties(file) : new Properties();
+        final String before = last.getProperty(KEY);
+        final String now = configuration.executionIds().name().toLowerCase(Locale.ROOT);
+        final Defaults defaults = configuration.namedDefaults();
+        if (null == before && null != defaults && !configuration.setsExecutionIds() &&
+            Files.exists(configuration.modelFile()))
+        {
+            throw new SettingsException(KEY + ": required beside " + Defaults.KEY + ", because this gateway has run " +
+                "before, and " + now + " may renumber all past reports. Set the value that it had; without the key " +
+                "that was " + ChangedDefault.EXECUTION_IDS.oldValue());
+        }
+        if (null != before && !before.equals(now))
+        {
+            if (null != defaults || last.containsKey(Defaults.KEY))
+            {
+                throw new SettingsException(KEY + ": must stay " + before + ", not " + now + ", because a switch " +
+                    "renumbers all past reports. Set " + KEY + "=" + before + ". To switch anyway, set " + KEY + "=" +
+                    now + " and delete " + file);
+            }
+            LOGGER.warn("{} changes from {} to {}, which renumbers all past reports", KEY, before, now);
+        }
+        remember(file, KEY + "=" + now + "\n" + (null == defaults ? "" : Defaults.KEY + "=" + defaults + "\n"));
+    }
+
+    /** A gateway also serves if it cannot save its model. */
+    private static void remember(final Path file, final String text)
+    {
+        try
+        {
+            DurableFiles.write(file, text);
+        }
+        catch (final UncheckedIOException ex)
+        {
+            LOGGER.warn("cannot write {}, so a change of {} would go unnoticed: {}", file, KEY, ex.getMessage());
+        }
+    }
+}
