@@ -227,8 +227,7 @@ class MemoryEstimatorTest
         "package/src/dist/bin/run, NODE_HEAP:-",
         "package/installers/src/deb/etc/default, NODE_HEAP=",
         "compose/docker-compose.yml, NODE_HEAP:-",
-        "helm/lockstep/values.yaml, node:\\s+(?:#.*\\s+)*heap:\\s",
-        "launcher/src/main/java/io/lockstep/deploy/parts/ExchangeParts.java, NODE_HEAP\\W+"})
+        "helm/lockstep/values.yaml, node:\\s+(?:#.*\\s+)*heap:\\s"})
     void shouldNotWarnWithTheDefaults(final String file, final String prefix) throws IOException
     {
         final Matcher heap = Pattern.compile(prefix + "(\\d+)g").matcher(Files.readString(Path.of("../deploy", file)));

@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.restore.CreationMarker;
+import io.lockstep.tools.roles.JvmDescription;
 import io.lockstep.tools.roles.ProcessRole;
 
 import java.nio.file.Path;
@@ -32,16 +33,6 @@ public final class ExchangeParts
      */
     private static final String BENCH_HEAP = "3g";
     static final String WARM_UP = "warm-up";
-    static final int UNSAFE_WARNS_FROM_FEATURE = 24;
-
-    static final String[] OPENS =
-    {
-        "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-        "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-        "--add-opens", "java.base/sun.nio.ch=ALL-UNNAMED",
-        "--add-opens", "java.base/java.lang.reflect=ALL-UNNAMED",
-        "--add-exports", "java.base/jdk.internal.ref=ALL-UNNAMED",
-    };
 
     private final SourceTree sources;
     private final Instance instance;
@@ -63,8 +54,7 @@ public final class ExchangeParts
         final InstanceSettings settings = instance.settings();
         final String name = Instance.node(node);
         final Path config = instance.config(name + ".properties");
-        final List<String> command = java(name)
-            .options("-Xms256m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_NODE_HEAP", "4g"))
+        final List<String> command = java(name, ProcessRole.NODE)
             .lateCompiler()
             .options(options)
             .classesFrom(archives, Instance.NODE, 0 == node)
@@ -104,8 +94,7 @@ public final class ExchangeParts
         final String name = Instance.FEEDS.get(index);
         final PortLayout ports = instance.settings().ports();
         final Path config = instance.config(name + ".properties");
-        final List<String> command = java(name)
-            .options("-Xms64m", "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_FEED_HEAP", "512m"))
+        final List<String> command = java(name, ProcessRole.FEED)
             .quickCompiler()
             .main(classpath("client-gateway/gateway"), "io.lockstep.gateway.feed.FeedServer", config.toString());
         return spec(name, command, LOOPBACK, ports.feedHttp(index), () -> writeConfig(ProcessRole.FEED, index, false));
@@ -113,7 +102,7 @@ public final class ExchangeParts
 
     public ProcessSpec standby()
     {
-        final List<String> command = java(Instance.STANDBY).options("-Xms64m", "-Xmx256m").quickCompiler()
+        final List<String> command = java(Instance.STANDBY, ProcessRole.STANDBY).quickCompiler()
             .main(classpath("cluster-node"), "io.lockstep.node.standby.StandbyProcess", standbyConfig().toString());
         return spec(
             Instance.STANDBY, command, LOOPBACK, instance.settings().ports().standbyHttp(), this::writeStandbyConfig);
@@ -159,9 +148,8 @@ public final class ExchangeParts
     public ProcessSpec bridge(final String... options)
     {
         final InstanceSettings settings = instance.settings();
-        final List<String> command = bridgeJava("512m")
-            // With a small young generation, in-flight batches are promoted and cause full collections.
-            .options("-Xms384m", "-Xmn192m")
+        final List<String> command = java(Instance.BRIDGE, ProcessRole.BRIDGE)
+            .frugalCompiler()
             .options(options)
             .classesFrom(archives, Instance.BRIDGE, CdsArchives.hasTimeToWrite())
             .main(classpath("settlement-bridge"), "io.lockstep.settlement.SettlementBridge", bridgeConfig().toString());
@@ -243,8 +231,7 @@ public final class ExchangeParts
 
     private JvmCommandBuilder bridgeJava(final String heap)
     {
-        return java(Instance.BRIDGE)
-            .options("-Xms128m", "-Xmx" + heap, "-Dchronicle.analytics.disable=true").frugalCompiler();
+        return java(Instance.BRIDGE).options("-Xms128m", "-Xmx" + heap).frugalCompiler();
     }
 
     private Path bridgeConfig()
@@ -263,9 +250,8 @@ public final class ExchangeParts
         final String name = Instance.gateway(number);
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config(name + ".properties");
-        final JvmCommandBuilder java = java(name);
+        final JvmCommandBuilder java = java(name, ProcessRole.GATEWAY);
         final List<String> command = (hasStores ? java.frugalCompiler() : java.lateCompiler())
-            .options(GatewayHeapSizer.options(System.getenv()))
             // Listen on IPv6 too: many clients resolve localhost to ::1 first.
             .options("-Djava.net.preferIPv4Stack=false")
             .options(options)
@@ -314,14 +300,13 @@ public final class ExchangeParts
 
     private JvmCommandBuilder java(final String process)
     {
-        final JvmCommandBuilder command = new JvmCommandBuilder(JavaHomes.ours(), instance, process).options(OPENS)
-            // Without TCP_NODELAY, each status request waits 40 ms for the client's delayed ACK.
-            .options("-Dsun.net.httpserver.nodelay=true");
-        if (UNSAFE_WARNS_FROM_FEATURE <= Runtime.version().feature())
-        {
-            command.options("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
-        }
-        return command;
+        return new JvmCommandBuilder(JavaHomes.ours(), instance, process)
+            .options(JvmDescription.access()).options(JvmDescription.PROPERTIES);
+    }
+
+    private JvmCommandBuilder java(final String process, final ProcessRole role)
+    {
+        return java(process).options(HeapSizer.options(role, System.getenv()));
     }
 
     /** Lists the bridge and the standby for the operations page. */

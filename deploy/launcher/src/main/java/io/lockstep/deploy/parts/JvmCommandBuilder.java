@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.tools.roles.JvmDescription;
 import io.lockstep.util.UncheckedIo;
 import java.io.File;
 import java.nio.file.Files;
@@ -32,8 +33,7 @@ final class JvmCommandBuilder
     {
         this.java = java;
         this.instance = instance;
-        options("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
-            "-Djava.net.preferIPv4Stack=true", "-Duser.language=en", "-Duser.country=US");
+        options(JvmDescription.BASICS).options(JvmDescription.LOCALE).options("-Djava.net.preferIPv4Stack=true");
         options("-Djava.io.tmpdir=" + instance.tmp(), "-XX:ErrorFile=" + instance.log(process + "-crash"));
         if (hasHugePagesOnRequest())
         {

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.process.JavaHomes;
+import io.lockstep.tools.roles.JvmDescription;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -98,13 +99,9 @@ public final class ToolCommandFactory
         final SourceTree sources, final String module, final String mainClass, final List<String> arguments)
     {
         final List<String> command = new ArrayList<>(List.of(JavaHomes.ours().toString(),
-            "-XX:+UseSerialGC", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
-            "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
-        command.addAll(List.of(ExchangeParts.OPENS));
-        if (ExchangeParts.UNSAFE_WARNS_FROM_FEATURE <= Runtime.version().feature())
-        {
-            command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-        }
+            "-XX:MaxRAMPercentage=60", "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
+        command.addAll(JvmDescription.BASICS);
+        command.addAll(JvmDescription.access());
         command.addAll(List.of("-cp", classpath(sources.processClasspath(module)), mainClass));
         command.addAll(arguments);
         return command;

@@ -34,6 +34,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 
+import static io.lockstep.tools.roles.ProcessRole.GATEWAY;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -113,15 +114,14 @@ class ComposeFileTest
         for (final String heap : List.of("", "256m", "2047m", "2g", "20G"))
         {
             final String command = javaOf(Map.of(variable, heap), List.of("gateway", "gateway.properties"));
-            final List<String> options = GatewayHeapSizer.options(Map.of(variable, heap));
+            final List<String> options = HeapSizer.options(GATEWAY, Map.of(variable, heap));
             assertTrue(options.contains("-Xmx" + (heap.isEmpty() ? "1g" : heap)), heap);
-            assertEquals(List.of("2g", "20G").contains(heap), !command.contains("UseSerialGC"), command);
-            options.stream().filter((option) -> !"-XX:-UseSerialGC".equals(option))
-                .forEach((option) -> assertTrue(command.contains(' ' + option + ' '), option + " in " + command));
+            assertEquals(List.of("2g", "20G").contains(heap), command.contains("+UseG1GC"), command);
+            assertTrue(command.contains(' ' + String.join(" ", options) + ' '), options + " in " + command);
         }
         for (final String heap : List.of("4", "255m", "4gb", "-1g"))
         {
-            assertThrows(CommandFailure.class, () -> GatewayHeapSizer.options(Map.of(variable, heap)), heap);
+            assertThrows(CommandFailure.class, () -> HeapSizer.options(GATEWAY, Map.of(variable, heap)), heap);
         }
     }
 

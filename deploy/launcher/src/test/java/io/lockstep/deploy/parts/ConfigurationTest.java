@@ -6,6 +6,7 @@ import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.tools.roles.JvmDescription;
 import io.lockstep.tools.roles.NodeEndpoints;
 import io.lockstep.tools.roles.Placement;
 import io.lockstep.tools.roles.ProcessRole;
@@ -225,14 +226,11 @@ class ConfigurationTest
     }
 
     @Test
-    void shouldOpenWhatTheTestsAndTheContainersOpen() throws IOException
+    void shouldOpenWhatTheTestsOpen() throws IOException
     {
         final Path root = SourceTree.find().defaultInstanceDir().resolve("../../..").normalize();
-        final String opens = String.join(" ", ExchangeParts.OPENS);
+        final String opens = String.join(" ", JvmDescription.OPENS);
         assertTrue(Files.readString(root.resolve("pom.xml")).contains("<jvm.opens>" + opens + "</jvm.opens>"), opens);
-        final String script =
-            Files.readString(root.resolve("deploy/package/src/dist/bin/run")).replaceAll("\\s*\\\\\\s+", " ");
-        assertTrue(script.contains(opens), script);
     }
 
     private static Properties load(final String text) throws IOException

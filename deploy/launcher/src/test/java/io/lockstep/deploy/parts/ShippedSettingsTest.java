@@ -6,6 +6,7 @@ import io.lockstep.deploy.parts.ExamplePlacement.Debian;
 import io.lockstep.deploy.parts.ExamplePlacement.Helm;
 import io.lockstep.net.ReplyPorts;
 import io.lockstep.settings.testing.ManualTable;
+import io.lockstep.tools.roles.JvmDescription;
 import io.lockstep.tools.roles.Placement;
 import io.lockstep.tools.roles.ProcessRole;
 import io.lockstep.tools.roles.RoleDescription;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static io.lockstep.tools.roles.ProcessRole.BRIDGE;
 import static io.lockstep.tools.roles.ProcessRole.FEED;
@@ -29,8 +31,8 @@ import static io.lockstep.tools.roles.ProcessRole.NODE;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The settings that the package, Compose and Helm ship are rendered from {@link RoleDescription}. Run this test with
- * {@code -Dmanual.tables=write} after a change of it.
+ * The settings that the package, Compose and Helm ship are rendered from {@link RoleDescription}, and their JVM
+ * options from {@link JvmDescription}. Run this test with {@code -Dmanual.tables=write} after a change of either.
  */
 class ShippedSettingsTest
 {
@@ -161,6 +163,47 @@ class ShippedSettingsTest
             text = replace(text, "(\n" + role.word() + ":\n.*?\n  settings:)[^\n]*\n(?:    [^\n]*\n)*()", lines);
         }
         ManualTable.assertHolds(file, text);
+    }
+
+    @Test
+    void shouldShipTheJvmOptionsInTheScripts() throws IOException
+    {
+        final StringBuilder lines = new StringBuilder("common=(\n");
+        Stream.of(JvmDescription.BASICS, JvmDescription.LOCALE, JvmDescription.PROPERTIES, JvmDescription.OPENS)
+            .forEach((options) -> lines.append("  " + String.join(" ", options).replace(" --", "\n  --") + "\n"));
+        lines.append(")\ncase \"$1\" in\n");
+        for (final ProcessRole role : ProcessRole.values())
+        {
+            final JvmDescription jvm = JvmDescription.of(role);
+            lines.append("  %s) heap=\"%s\" options=(%s) ;;\n".formatted(role.word(),
+                null == jvm.heapVariable() ? jvm.maxHeap() : "${" + jvm.heapVariable() + ":-" + jvm.maxHeap() + "}",
+                String.join(" ", jvm.options())));
+        }
+        lines.append("esac\ngateway_min_mib=%d gateway_large_mib=%d gateway_small=(%s)\ngateway_large=(%s)\n".formatted(
+            JvmDescription.GATEWAY_MIN_HEAP_MIB, JvmDescription.GATEWAY_LARGE_HEAP_MIB,
+            String.join(" ", JvmDescription.GATEWAY_SMALL_HEAP), String.join(" ", JvmDescription.GATEWAY_LARGE_HEAP)));
+        assertPart("package/src/dist/bin/run", "(# Rendered from JvmDescription.\n).*?(# End of)", lines);
+        assertPart("java.sh", "(\nquiet_options_of.*?-ge )\\d+()", "" + JvmDescription.QUIET_FROM_FEATURE);
+        assertPart("java.sh", "(\nquiet_options_of.*?echo \")[^\"]*()", String.join(" ", JvmDescription.QUIET));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NODE, docker-compose.yml", "GATEWAY, docker-compose.yml", "FEED, feed.yml"})
+    void shouldShipTheDefaultHeaps(final ProcessRole role, final String composeFile) throws IOException
+    {
+        final JvmDescription jvm = JvmDescription.of(role);
+        assertPart("package/installers/src/deb/etc/default", "(#" + jvm.heapVariable() + "=)\\w+()", jvm.maxHeap());
+        assertPart("compose/" + composeFile, "(" + jvm.heapVariable() + ":-)\\w+()", jvm.maxHeap());
+        assertPart("helm/lockstep/values.yaml", "(\n" + role.word() + ":\n.*?  heap: )\\w+()", jvm.maxHeap());
+        if (GATEWAY == role)
+        {
+            assertPart("helm/lockstep/templates/_pod.tpl", "(GATEWAY_HEAP[^\n]*default \")\\w+()", jvm.maxHeap());
+        }
+    }
+
+    private static void assertPart(final String name, final String pattern, final CharSequence text) throws IOException
+    {
+        ManualTable.assertHolds(DEPLOY.resolve(name), replace(Files.readString(DEPLOY.resolve(name)), pattern, text));
     }
 
     /** Replaces what lies between the two groups of a pattern. */
