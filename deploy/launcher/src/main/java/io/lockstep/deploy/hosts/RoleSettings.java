@@ -3,7 +3,6 @@ package io.lockstep.deploy.hosts;
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.net.ReplyPorts;
 import io.lockstep.tools.roles.Placement;
-import io.lockstep.tools.roles.ProcessRole;
 import io.lockstep.tools.roles.RoleDescription;
 
 import java.util.Map;
@@ -58,7 +57,7 @@ final class RoleSettings
     {
         final int index = cluster.hosts(role).indexOf(host);
         final Map<String, String> values =
-            RoleDescription.settings(new HostPlacement(cluster, host), ProcessRole.valueOf(role.name()), index);
+            RoleDescription.settings(new HostPlacement(cluster, host), role.process, index);
         // The firewall must know every port.
         values.put("reply.ports", ReplyPorts.STANDARD.toString());
         if (!cluster.tunnels().isEmpty())
