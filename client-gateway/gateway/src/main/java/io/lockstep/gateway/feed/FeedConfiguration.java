@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /** A feed's settings. An unknown key, a missing key or a bad value throws a {@link SettingsException}. Immutable. */
 public final class FeedConfiguration
@@ -50,6 +51,8 @@ public final class FeedConfiguration
         KEYS.addRequired("cluster.archives", Rule.endpoints(), "archive endpoint of each node, in the order of ids");
     private static final Setting<Path> KEY_FILE = KEYS.addRequired("cluster.key.file",
         Rule.readableFile(), "one line <principalId>:<base64 secret>, of a principal with role EVENT_READER");
+    private static final Setting<Path> OVERLAP_KEY_FILE = KEYS.addOptional("lookup.overlap.key.file",
+        Rule.readableFile(), "none", "a second key with which gateways may sign their lookups, during a rotation");
     private static final Setting<String> EGRESS_HOST = KEYS.add(
         "cluster.egress.host", Rule.host(), "127.0.0.1", "address of this machine that the nodes can reach");
     private static final UdpSettings.Keys UDP = new UdpSettings.Keys(KEYS);
@@ -151,6 +154,17 @@ public final class FeedConfiguration
         return values.get(KEY_FILE);
     }
 
+    /** The files of the keys with which a gateway may sign a lookup. */
+    List<Path> lookupKeyFiles()
+    {
+        return lookupKeys().map(values::get).toList();
+    }
+
+    private Stream<Setting<Path>> lookupKeys()
+    {
+        return Stream.of(KEY_FILE, OVERLAP_KEY_FILE).filter((key) -> null != values.get(key));
+    }
+
     String egressHost()
     {
         return values.get(EGRESS_HOST);
@@ -165,7 +179,9 @@ public final class FeedConfiguration
     {
         return ProcessPlan.ofClient(
             ProcessPlan.Role.FEED, egressHost(), ProcessPlan.Node.ofClient(ingress(), values.get(ARCHIVES)), udp(),
-            aeronDir(), List.of(new ProcessPlan.KeyFile(KEY_FILE.name(), keyFile(), PrincipalKey::read)));
+            aeronDir(),
+            lookupKeys().map((key) -> new ProcessPlan.KeyFile(key.name(), values.get(key), PrincipalKey::read))
+                .toList());
     }
 
     /** Null if there is no event archive. */

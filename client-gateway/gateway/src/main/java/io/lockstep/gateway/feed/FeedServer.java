@@ -66,6 +66,8 @@ public final class FeedServer implements AutoCloseable
     public FeedServer(final FeedConfiguration configuration) throws IOException
     {
         final PrincipalKey key = PrincipalKey.read(configuration.keyFile());
+        final List<FeedLookupSigner> signers =
+            configuration.lookupKeyFiles().stream().map(PrincipalKey::read).map(FeedLookupSigner::new).toList();
         try
         {
             final CheckpointStore checkpoints =
@@ -91,8 +93,7 @@ public final class FeedServer implements AutoCloseable
                 agent, udp, webSockets, checkpoints, certificates, configuration.dataDir(), driver.context()));
             statusServer = own(new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), 1, MAX_STATUS_CONNECTIONS, MAX_BODY_BYTES,
-                new FeedStatusResource(agent, metrics, idleStrategy::wake, new FeedLookupSigner(key)).dispatcher(),
-                null));
+                new FeedStatusResource(agent, metrics, idleStrategy::wake, signers).dispatcher(), null));
         }
         catch (final IOException | RuntimeException ex)
         {

@@ -6,6 +6,7 @@ import io.lockstep.gateway.http.RequestDispatcher;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.metrics.Scrape;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -20,15 +21,18 @@ final class FeedStatusResource
     private final FeedAgent agent;
     private final FeedMetrics metrics;
     private final Runnable wakeAgent;
-    private final FeedLookupSigner signer;
+    private final List<FeedLookupSigner> signers;
 
     FeedStatusResource(
-        final FeedAgent agent, final FeedMetrics metrics, final Runnable wakeAgent, final FeedLookupSigner signer)
+        final FeedAgent agent,
+        final FeedMetrics metrics,
+        final Runnable wakeAgent,
+        final List<FeedLookupSigner> signers)
     {
         this.agent = agent;
         this.metrics = metrics;
         this.wakeAgent = wakeAgent;
-        this.signer = signer;
+        this.signers = signers;
     }
 
     RequestDispatcher dispatcher()
@@ -50,7 +54,8 @@ final class FeedStatusResource
     /** Monitoring reaches this port too, and must not learn whose order is which. So the gateway signs its query. */
     private void lookUp(final RawRequest request, final ReplySink sink)
     {
-        final FeedLookupSigner.Query query = signer.verify(request.rawQuery());
+        final FeedLookupSigner.Query query = signers.stream()
+            .map((signer) -> signer.verify(request.rawQuery())).filter(Objects::nonNull).findAny().orElse(null);
         if (null == query)
         {
             sink.send(403, FeedDispatcher.TEXT, "the query is not signed with this feed's cluster.key.file\n");

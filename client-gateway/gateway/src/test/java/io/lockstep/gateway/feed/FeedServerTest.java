@@ -211,7 +211,7 @@ class FeedServerTest
     void shouldTellOnlyTheOwnerThePublicId() throws IOException
     {
         launchCluster(1);
-        launchFeed("b", portB);
+        launchFeed("b", portB, Map.of("lookup.overlap.key.file", cluster.keyFile(TestPrincipals.GATEWAY).toString()));
         final int gatewayPort = launchGateway();
         final UdpReader reader = join(portB);
         trading.limit(1002, Side.BUY, PRICE - 1, QUANTITY, "first");
@@ -232,9 +232,10 @@ class FeedServerTest
         assertEquals(-1, publicId(gatewayPort, "bob", orderId).get("publicOrderId").asLong());
         assertEquals(List.of("COMPLETE " + added.publicOrderId(), "COMPLETE -1", "COMPLETE -1", "NOT_SUPPORTED -1"),
             publicIdsOverSbe(orderId, orderId - 1));
-        final String signedByAnother = new FeedLookupSigner(PrincipalKey.read(cluster.keyFile(TestPrincipals.BRIDGE)))
-            .sign(new FeedLookupSigner.Query(1001, orderId, 0));
-        assertEquals(403, get(portB + 1, "/publicId?" + signedByAnother, "none").statusCode());
+        assertEquals(List.of(200, 403), Stream.of(TestPrincipals.GATEWAY, TestPrincipals.BRIDGE)
+            .map((principal) -> new FeedLookupSigner(PrincipalKey.read(cluster.keyFile(principal))))
+            .map((signer) -> signer.sign(new FeedLookupSigner.Query(1001, orderId, 0)))
+            .map((query) -> get(portB + 1, "/publicId?" + query, "none").statusCode()).toList());
         assertEquals(403, get(portB + 1, "/publicId", "none").statusCode());
         assertEquals(404, get(portB, "/metrics", "none").statusCode());
         assertEquals(RejectCode.UNAUTHORISED,

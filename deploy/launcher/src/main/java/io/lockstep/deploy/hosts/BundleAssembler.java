@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 /** Decides which settings and which secrets each host gets. Not thread-safe. */
 final class BundleAssembler
 {
+    private static final String FEED_OVERLAP_KEY = HostFiles.ETC + "feed-overlap.key";
     private static final String GENERATED =
         "Written by lockstep cluster join, which replaces edits. Use: lockstep cluster init --set ";
 
@@ -99,6 +100,10 @@ final class BundleAssembler
             settings.putIfAbsent("genesis.chain.id", cluster.get(ClusterDescription.CHAIN_ID));
         }
         final Map<String, String> secrets = new HashMap<>();
+        if (Role.FEED == role)
+        {
+            addOverlapKey(settings, secrets);
+        }
         settings.forEach((key, path) ->
         {
             final String name = path.substring(path.lastIndexOf('/') + 1);
@@ -129,6 +134,18 @@ final class BundleAssembler
         secrets.forEach((path, text) -> files.putIfAbsent(path, new Content(Access.SERVICE, text)));
         files.put(role.settingsFile(),
             new Content(Access.PUBLIC, HostFiles.format(GENERATED + role.word() + ".KEY=VALUE", settings)));
+    }
+
+    /** The gateways sign their lookups with the feed's secret, and restart before or after a feed in a rotation. */
+    private void addOverlapKey(final Map<String, String> settings, final Map<String, String> secrets)
+    {
+        final String id = Role.FEED.word();
+        final String overlap =
+            HostFiles.properties(keys.resolve("principals.properties")).get("principal." + id + ".overlap");
+        if (null != overlap && null == settings.putIfAbsent("lookup.overlap.key.file", FEED_OVERLAP_KEY))
+        {
+            secrets.put(FEED_OVERLAP_KEY, id + ":" + overlap + "\n");
+        }
     }
 
     /** A standby accepts no client. It logs on as a node, and as the administrator that closes the old site. */

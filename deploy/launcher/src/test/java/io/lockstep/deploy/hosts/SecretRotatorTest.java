@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
@@ -187,6 +188,38 @@ class SecretRotatorTest
         assertNotEquals(rounds.get(0).sealing.get(0), keys().sealing.get(0));
         assertEquals(rounds.get(0).inUse.get(1), keys().principals.get("principal.gateway.retired"));
         assertFalse(Files.exists(dir.resolve("rotation.properties")));
+    }
+
+    @Test
+    void shouldLetAFeedAcceptTheLookupsOfAGatewayThatIsOneRoundAway()
+    {
+        final List<String> signing = new ArrayList<>();
+        final List<List<String>> accepted = new ArrayList<>();
+        final Runnable writeBundles = () ->
+        {
+            signing.addAll(keysIn(TestClusters.bundle(dir, full(), "g1"), Role.GATEWAY, "feed.key.file"));
+            accepted.add(keysIn(Bundle.read(TestClusters.directory(dir).bundle("f")), Role.FEED,
+                "cluster.key.file", "lookup.overlap.key.file"));
+        };
+        writeBundles.run();
+        begin(List.of("feed"), false, false);
+        do
+        {
+            writeBundles.run();
+        }
+        while (rotator.advance());
+
+        final String old = signing.get(0);
+        final String next = signing.get(3);
+        assertNotEquals(old, next);
+        assertEquals(List.of(old, old, next, next), signing);
+        assertEquals(List.of(List.of(old), List.of(old, next), List.of(next, old), List.of(next)), accepted);
+    }
+
+    private static List<String> keysIn(final Bundle bundle, final Role role, final String... settings)
+    {
+        return Stream.of(settings).map(bundle.properties(role.settingsFile())::get).filter(Objects::nonNull)
+            .map((path) -> bundle.files().get(path).text().strip()).toList();
     }
 
     @Test
