@@ -14,8 +14,11 @@ import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /**
  * Leads from the OrderID that FIX reports for a chain, which is the id of its first order, to its latest order. To the
@@ -98,8 +101,9 @@ public final class ChainFollower
             {
                 return completedFuture(named);
             }
-            return cluster.read(call, (model) -> latest(call, model, name))
-                .thenApply((latest) -> latest.equals(name) ? named : Target.of(latest));
+            return replacementAfter(call, name, outcome, () -> failedFuture(ClusterFacade.modelIsBehind()))
+                .thenApply((latest) ->
+                    null == latest ? named : Target.of(new OrderIdentifier(latest.orderId(), name.clientOrderId())));
         });
     }
 
@@ -137,7 +141,7 @@ public final class ChainFollower
     private CompletableFuture<Attempt> follow(
         final HttpCall call, final OrderIdentifier name, final Attempt missed, final int resendsLeft)
     {
-        return cluster.read(call, (model) -> OrderView.snapshotOf(replacement(call, model, name))).thenCompose((next) ->
+        return replacementAfter(call, name, missed.outcome(), () -> askCore(call, name, missed)).thenCompose((next) ->
         {
             if (null == next || isAbout(missed, next))
             {
@@ -155,6 +159,45 @@ public final class ChainFollower
                 .thenApply((outcome) -> new Attempt(command, outcome))
                 .thenCompose((attempt) ->
                     mayBeOvertaken(attempt) ? follow(call, name, attempt, resendsLeft - 1) : completedFuture(attempt));
+        });
+    }
+
+    /**
+     * Completes with a copy of the chain's latest order, or with null. It waits for a lagging model only if the id may
+     * be that of a live chain, so that the core's reject of any other order never turns into a busy error.
+     */
+    private CompletableFuture<OrderInfo> replacementAfter(
+        final HttpCall call,
+        final OrderIdentifier name,
+        final Outcome verdict,
+        final Supplier<CompletableFuture<OrderInfo>> withoutModel)
+    {
+        final Function<ReadModel, CompletableFuture<OrderInfo>> copy =
+            (model) -> completedFuture(OrderView.snapshotOf(replacement(call, model, name)));
+
+        return cluster.peek(call, (model) ->
+            ChainLagChecker.isFinal(model, call.accountId(), name.orderId(), verdict) ? copy.apply(model) : null)
+            .thenCompose((known) ->
+                null != known ? known : cluster.readOrElse(call, copy, withoutModel).thenCompose(Function.identity()));
+    }
+
+    /** A reject does not say why an order has closed. Completes with null if a query shows that it was not replaced. */
+    private CompletableFuture<OrderInfo> askCore(final HttpCall call, final OrderIdentifier name, final Attempt missed)
+    {
+        final OrderChange command = missed.command();
+        if (RejectCode.ORDER_ALREADY_CLOSED != missed.outcome().reject() || name.orderId() != command.orderId())
+        {
+            return failedFuture(ClusterFacade.modelIsBehind());
+        }
+        final QueryOrder query = new QueryOrder(call.accountId(), command.instrumentId(), name.orderId(), null);
+
+        return cluster.submit(call, query).thenApply((outcome) ->
+        {
+            if (null == outcome.order() || isReplaced(call, name, outcome.order()))
+            {
+                throw ClusterFacade.modelIsBehind();
+            }
+            return null;
         });
     }
 

@@ -154,8 +154,19 @@ public final class ClusterFacade
     {
         return readOrElse(call, query, () ->
         {
-            throw ApiErrors.busy("the read model is behind, or too many queries are in flight");
+            throw modelIsBehind();
         });
+    }
+
+    static ApiException modelIsBehind()
+    {
+        return ApiErrors.busy("the read model is behind, or too many queries are in flight");
+    }
+
+    /** See {@link AsyncClusterClient#peek}. Completes with null if the lane is full. */
+    <T> CompletableFuture<T> peek(final HttpCall call, final Function<ReadModel, T> query)
+    {
+        return port.peek(call.caller(), (model) -> call.metered(() -> query.apply(model)), () -> null, call.handOff());
     }
 
     /**

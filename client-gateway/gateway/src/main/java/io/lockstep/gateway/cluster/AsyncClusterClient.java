@@ -54,6 +54,16 @@ public interface AsyncClusterClient
         Caller caller, Function<ReadModel, T> query, Supplier<T> fallback, Executor handOff);
 
     /**
+     * As {@link #read}, but without the wait. The model may lag, and may be in the middle of a command, so the query
+     * must decide whether its result still holds.
+     */
+    default <T> CompletableFuture<T> peek(
+        final Caller caller, final Function<ReadModel, T> query, final Supplier<T> fallback, final Executor handOff)
+    {
+        return read(caller, query, fallback, handOff);
+    }
+
+    /**
      * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid
      * without a {@link #read}, provided that the data it shows has not changed.
      */

@@ -292,9 +292,21 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         final Supplier<T> fallback,
         final Executor handOff)
     {
-        final ModelQuery<T> read = new ModelQuery<>(query, fallback, new CompletableFuture<>());
+        final ModelQuery<T> read = new ModelQuery<>(query, fallback, true, new CompletableFuture<>());
         final boolean isReady = feed.hasCaughtUp() && null == feed.fault();
         admit(PendingRequest.of(caller, read, clock.nanoTime()), isReady, handOff);
+        return read.result();
+    }
+
+    @Override
+    public <T> CompletableFuture<T> peek(
+        final Caller caller,
+        final Function<ReadModel, T> query,
+        final Supplier<T> fallback,
+        final Executor handOff)
+    {
+        final ModelQuery<T> read = new ModelQuery<>(query, fallback, false, new CompletableFuture<>());
+        admit(PendingRequest.of(caller, read, clock.nanoTime()), true, handOff);
         return read.result();
     }
 

@@ -50,6 +50,8 @@ public sealed interface ClusterCommand
         /** {@link OrderInfo#NONE} if a client order id identifies the order. */
         long orderId();
 
+        int instrumentId();
+
         /** The same command for another order. */
         OrderChange ofOrder(long otherOrderId);
     }
@@ -236,6 +238,12 @@ public sealed interface ClusterCommand
         public ReplaceOrder(final long orderId, final String origClientOrderId, final NewOrder newOrder)
         {
             this(orderId, origClientOrderId, newOrder, null);
+        }
+
+        @Override
+        public int instrumentId()
+        {
+            return newOrder.terms().instrumentId();
         }
 
         @Override

@@ -6,8 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A pending read of the model. Exactly one of its two functions runs, and completes the future. */
-record ModelQuery<T>(Function<ReadModel, T> query, Supplier<T> fallback, CompletableFuture<T> result)
+/**
+ * A pending read of the model. Exactly one of its two functions runs, and completes the future.
+ *
+ * @param waits whether it runs only once the model has caught up.
+ */
+record ModelQuery<T>(Function<ReadModel, T> query, Supplier<T> fallback, boolean waits, CompletableFuture<T> result)
 {
     void run(final ReadModel model)
     {

@@ -37,6 +37,11 @@ final class ReadScheduler
 
     void add(final PendingRequest request, final long minEventSeq)
     {
+        if (!request.query.waits())
+        {
+            run(request);
+            return;
+        }
         request.seenEventSeq = minEventSeq;
         if (Lane.QUERY == request.caller.lane())
         {
@@ -71,6 +76,12 @@ final class ReadScheduler
         request.query.runFallback();
     }
 
+    private void run(final PendingRequest request)
+    {
+        admission.release(request);
+        request.query.run(feed.model());
+    }
+
     private int runReads(final Deque<PendingRequest> reads, final long nowNs)
     {
         if (reads.isEmpty())
@@ -96,8 +107,7 @@ final class ReadScheduler
             done++;
             if (isReadable)
             {
-                admission.release(request);
-                request.query.run(feed.model());
+                run(request);
             }
             else
             {

@@ -218,6 +218,12 @@ public final class ReadModel
         return null == latest ? named : latest;
     }
 
+    /** No later event places an order with this id or a lower one. */
+    public long highestOrderId()
+    {
+        return state.orders.chains.highestOrderId();
+    }
+
     /** A live view; read it before the next event is applied. */
     public OrderLists orderLists()
     {

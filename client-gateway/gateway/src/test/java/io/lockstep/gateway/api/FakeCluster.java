@@ -113,6 +113,16 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
     }
 
     @Override
+    public <T> CompletableFuture<T> peek(
+        final Caller caller,
+        final Function<ReadModel, T> query,
+        final Supplier<T> fallback,
+        final Executor handOff)
+    {
+        return onThread(handOff, () -> query.apply(model));
+    }
+
+    @Override
     public boolean isUpToDate()
     {
         return isUpToDate;

@@ -139,6 +139,19 @@ class ClusterAgentTest extends AgentFixture
     }
 
     @Test
+    void shouldPeekAtALaggingModelAheadOfTheReadsThatWait()
+    {
+        ready();
+        result(4711, 99, RejectCode.NONE);
+        read("late");
+        agent.peek(Caller.ANONYMOUS, (model) -> "peek@" + model.eventSeq(), () -> "shed", Runnable::run)
+            .thenAccept(reads::add);
+        agent.doWork();
+        assertEquals(List.of("peek@4"), reads);
+        assertEquals(1, agent.status().inFlight());
+    }
+
+    @Test
     void shouldReadOnlyAtTheBoundaryOfACommand()
     {
         ready();

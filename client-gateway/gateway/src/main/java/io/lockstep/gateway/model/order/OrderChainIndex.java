@@ -16,14 +16,17 @@ public final class OrderChainIndex
     private final KeyedSet<OrderView> latestByChain = new KeyedSet<>(OrderView::chainOrderId);
     private final Map<String, Alias> chainsByAlias = new LinkedHashMap<>();
     private long lastEvictedEventSeq;
+    private long highestOrderId;
 
     /** @param eventSeq the order got the alias no later than with this event. */
     private record Alias(long chainOrderId, long eventSeq)
     {
     }
 
+    /** Takes every order of the model, of a chain or not. */
     public void add(final OrderView order)
     {
+        highestOrderId = Math.max(highestOrderId, order.orderId());
         if (order.chainOrderId() == order.orderId())
         {
             return;
@@ -43,6 +46,12 @@ public final class OrderChainIndex
     public void evict(final OrderView order)
     {
         latestByChain.remove(order);
+    }
+
+    /** Ids rise, so every order up to this one has been placed. */
+    public long highestOrderId()
+    {
+        return highestOrderId;
     }
 
     /** Null if the chain has no retained replacement. */
