@@ -2,6 +2,7 @@ package io.lockstep.settlement.cql;
 
 import io.lockstep.client.event.EventView;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.RejectedCommand;
 import io.lockstep.gateway.store.CqlHistoryStore;
@@ -9,6 +10,7 @@ import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.service.OracleStream;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -72,6 +75,7 @@ class StoredOrdersTest
             sink.open();
             sink.write(stream.events());
             assertTrue(history.isThere());
+            assertEndsOfChains(model, history, closed);
             assertAll(closed.stream().map((order) -> () -> assertEquals(
                 answer(withoutSession((OrderView)order)),
                 answer(history.closedOrder(order.orderId(), model.chainId())))));
@@ -80,6 +84,32 @@ class StoredOrdersTest
                     .map(StoredOrdersTest::answer).toList(),
                 oldestFirst(history.rejects(accountId, model.eventSeq())).map(StoredOrdersTest::answer).toList());
         }
+    }
+
+    /** Only the id of a chain's first order leads to another order, whichever events have replaced it. */
+    private static void assertEndsOfChains(
+        final ReadModel model, final CqlHistoryStore history, final List<OrderInfo> closed)
+    {
+        final List<OrderInfo> replaced =
+            closed.stream().filter((order) -> CloseReason.REPLACED == order.closeReason()).toList();
+        final Dropped dropped = new Dropped(model.chainId(), model.eventSeq(), model.clusterTimeNs());
+        final Set<String> kinds = new TreeSet<>();
+        for (final OrderInfo order : replaced)
+        {
+            final boolean isFirst = order.orderId() == order.chainOrderId();
+            final OrderView end = (OrderView)(isFirst ? model.latestOfChain(order.orderId()) : order);
+            final OrderInfo stored = history.endOfChain(order.orderId(), dropped);
+            assertEquals(end.isOpen() ? null : end.orderId(), null == stored ? null : stored.orderId(), "" + order);
+            if (end == order)
+            {
+                kinds.add(isFirst ? "no chain" : "later id");
+            }
+            else
+            {
+                kinds.add(OrderView.NO_ORDER == end.replacedOrderId() ? "two events" : "one event");
+            }
+        }
+        assertEquals(Set.of("later id", "no chain", "one event", "two events"), kinds);
     }
 
     /** The store has the creation of a list's pending order to the microsecond, which is the finest that APIs show. */

@@ -7,6 +7,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
@@ -22,8 +23,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /**
  * Leads from the OrderID that FIX reports for a chain, which is the id of its first order, to its latest order. To the
- * core a replaced order has been cancelled, so only the read model knows the way. The later ids of a chain mean their
- * own orders. Thread-safe.
+ * core a replaced order has been cancelled, so only the read model and the store know the way. The later ids of a
+ * chain mean their own orders. Thread-safe.
  */
 public final class ChainFollower
 {
@@ -63,6 +64,12 @@ public final class ChainFollower
     {
         final OrderInfo latest = keepsOrderId ? model.latestOfChain(orderId) : null;
         return continues(latest, orderId) ? latest : model.order(orderId);
+    }
+
+    /** Returns the stored order of any account that the id means, or null. The model must have evicted it. */
+    public OrderInfo find(final HistoryStore store, final long orderId, final HistoryStore.Dropped dropped)
+    {
+        return keepsOrderId ? store.endOfChain(orderId, dropped) : store.closedOrder(orderId, dropped);
     }
 
     /** Returns the retained order of the caller's account that the ids mean, or null. */

@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -348,6 +349,20 @@ public final class HistoryPager
                 }
                 reader.accept(order);
             });
+    }
+
+    /** The last order of an evicted chain. The status of its first order says nothing about how the chain ended. */
+    public void endOfChain(
+        final HttpCall call, final ReadModel model, final OrderInfo first, final Consumer<OrderInfo> reader)
+    {
+        final Dropped dropped =
+            droppedFrom(call.accountIn(model).orders(HistoryQuery.newest(first.instrumentId(), 1)), model);
+        final Function<String, ApiException> lacking = (store) -> ApiErrors.tooFarBack(
+            "orderId: order " + first.orderId() + " was replaced; the orders that followed it are no longer kept " +
+            "here, and " + store);
+
+        ask(call, lacking, () -> reader.accept(Optional.ofNullable(older.endOfChain(first.orderId(), dropped))
+            .orElseThrow(() -> lacking.apply("the store lacks them"))));
     }
 
     /**

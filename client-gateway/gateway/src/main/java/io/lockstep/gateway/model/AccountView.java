@@ -126,6 +126,13 @@ public final class AccountView
         return latestOfChain(null == named ? orders.chains.chainOf(accountId, clientOrderId) : named.orderId());
     }
 
+    /** Whether this id may be that of a chain whose later orders the model lacks. */
+    public boolean mayLackChain(final long orderId)
+    {
+        return orders.chains.mayHaveEvicted(accountId, orderId) ||
+            null != money.missing() && orderId <= money.missing().orderId();
+    }
+
     /** Returns the order that the given order replaced; null if there is none or it was evicted. */
     public OrderInfo replacedBy(final long orderId)
     {

@@ -81,6 +81,12 @@ public interface HistoryStore extends CandleStore
     /** Returns an order of any account that closed up to {@code dropped}, or null. */
     OrderInfo closedOrder(long orderId, Dropped dropped);
 
+    /**
+     * As {@link #closedOrder(long, Dropped)}, but the id of a chain's first order leads to the chain's last. The chain
+     * must have ended up to {@code dropped}.
+     */
+    OrderInfo endOfChain(long orderId, Dropped dropped);
+
     /** Returns an order's triggers, reductions and moves up to {@code last}, oldest first. */
     List<OrderChangeRecord> changesOf(OrderInfo order, Dropped last);
 

@@ -230,6 +230,10 @@ final class OrderStore implements OrderListener
             image.each(open, OrderCodec.BLANK, (order) -> image(image, order));
             market.image(image, closedOrders, accountTrades, (order) -> image(image, order));
             market.imageOfPreventedMatches(image, preventedMatches.pool);
+            if (image.isReading())
+            {
+                chains.onLoaded(market.closedOrders().highestDroppedId());
+            }
 
             return market;
         });

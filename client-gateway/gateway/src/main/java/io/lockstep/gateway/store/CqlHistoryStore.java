@@ -161,6 +161,15 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     }
 
     @Override
+    public OrderInfo endOfChain(final long orderId, final Dropped dropped)
+    {
+        requireAll(dropped);
+        final long lastId = new StoredChainReader(store, new QueryTimeout(clock, StoredChainReader.TOO_LONG))
+            .lastOrderId(orderId);
+        return new StoredOrderReader(store).closedOrders(List.of(lastId), Long.MAX_VALUE).get(lastId);
+    }
+
+    @Override
     public List<OrderChangeRecord> changesOf(final OrderInfo order, final Dropped last)
     {
         requireAll(last);

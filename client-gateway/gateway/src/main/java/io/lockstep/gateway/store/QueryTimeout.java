@@ -12,9 +12,17 @@ final class QueryTimeout
 
     private final NanoClock clock;
     private final long beginNs;
+    private final String advice;
 
     QueryTimeout(final NanoClock clock)
     {
+        this(clock, "send startTime and endTime, or a smaller limit");
+    }
+
+    /** @param advice what the client can do instead. */
+    QueryTimeout(final NanoClock clock, final String advice)
+    {
+        this.advice = advice;
         this.clock = clock;
         this.beginNs = clock.nanoTime();
     }
@@ -23,8 +31,7 @@ final class QueryTimeout
     {
         if (clock.nanoTime() - beginNs > TimeUnit.SECONDS.toNanos(SECONDS))
         {
-            throw ApiErrors.tooFarBack("looking this up took more than " + SECONDS +
-                " s; send startTime and endTime, or a smaller limit");
+            throw ApiErrors.tooFarBack("looking this up took more than " + SECONDS + " s; " + advice);
         }
     }
 }

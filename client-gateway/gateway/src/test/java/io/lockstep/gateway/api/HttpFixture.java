@@ -106,9 +106,9 @@ public final class HttpFixture implements AutoCloseable
     }
 
     /** A gateway that takes the OrderID of a FIX chain for its latest order. */
-    public static HttpFixture followingChains(final Path directory) throws IOException
+    public static HttpFixture followingChains(final Path directory, final boolean hasStore) throws IOException
     {
-        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, true, true);
+        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, hasStore, true);
     }
 
     private HttpFixture(

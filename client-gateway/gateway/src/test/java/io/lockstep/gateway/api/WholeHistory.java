@@ -136,6 +136,13 @@ public final class WholeHistory implements HistoryStore
     }
 
     @Override
+    public OrderInfo endOfChain(final long orderId, final Dropped dropped)
+    {
+        final OrderInfo latest = all.latestOfChain(orderId);
+        return null != latest && orderId == latest.chainOrderId() ? latest : all.order(orderId);
+    }
+
+    @Override
     public List<OrderChangeRecord> changesOf(final OrderInfo order, final Dropped last)
     {
         return List.of();

@@ -87,12 +87,31 @@ public final class SessionFixture implements AutoCloseable
         this(directory, LIMITS, new ConnectionLimits(100, 0, 1_024), RateLimits.UNLIMITED, tls);
     }
 
+    /** Serves a real application, with the keys and routes of another fixture. */
+    public SessionFixture(final Path directory, final ApiRequestFilter routes, final FixApplication.Factory application)
+        throws IOException
+    {
+        this(directory, LIMITS, new ConnectionLimits(100, 0, 1_024), RateLimits.UNLIMITED, null, routes);
+        factory = application;
+    }
+
     SessionFixture(
         final Path directory,
         final FixLimits limits,
         final ConnectionLimits connections,
         final RateLimits rates,
         final ServerCertificate tls) throws IOException
+    {
+        this(directory, limits, connections, rates, tls, null);
+    }
+
+    private SessionFixture(
+        final Path directory,
+        final FixLimits limits,
+        final ConnectionLimits connections,
+        final RateLimits rates,
+        final ServerCertificate tls,
+        final ApiRequestFilter routes) throws IOException
     {
         final Path file = Files.writeString(directory.resolve("fix.keys"), Stream.of(
             FixExchange.ALICE, FixExchange.BOB, FixExchange.ALICE_ED25519, FixExchange.ADMIN, READER, ELSEWHERE, ROUTED)
@@ -102,7 +121,7 @@ public final class SessionFixture implements AutoCloseable
         keys = ApiKeyFile.load(file);
         final LongSupplier epochMicros = () -> System.currentTimeMillis() * 1_000;
         // The limiter's clock stands still, so that no test runs into a new window.
-        gate = new ApiRequestFilter(
+        gate = null != routes ? routes : new ApiRequestFilter(
             new Router(), ApiKeyStore.of(keys), null, new RequestRateLimiter(rates, () -> 1, OrderRateTracker::new),
             () -> false, epochMicros);
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);

@@ -12,6 +12,7 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
@@ -35,6 +36,7 @@ import io.lockstep.sbe.event.OrderHoldRaisedEncoder;
 import io.lockstep.sbe.event.OrderLimitsChangedEncoder;
 import io.lockstep.sbe.event.OrderListCreatedEncoder;
 import io.lockstep.sbe.event.OrderMovedEncoder;
+import io.lockstep.sbe.event.OrderOptionsSetEncoder;
 import io.lockstep.sbe.event.OrderPendingEncoder;
 import io.lockstep.sbe.event.OrderRatesChangedEncoder;
 import io.lockstep.sbe.event.OrderReducedEncoder;
@@ -43,6 +45,9 @@ import io.lockstep.sbe.event.OrderReplacedEncoder;
 import io.lockstep.sbe.event.OrderTriggeredEncoder;
 import io.lockstep.sbe.event.StateHashTakenEncoder;
 import io.lockstep.sbe.event.TradeEncoder;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.HashMap;
@@ -398,6 +403,19 @@ public final class EventScript
         header(new OrderRenamedEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .orderId(orderId).accountId(accountId).instrumentId(market).oldClientOrderId(oldClientOrderId)
             .clientOrderId(clientOrderId).eventHeader());
+        return emit();
+    }
+
+    /** Makes the order that is accepted next a later one of a chain. */
+    public EventScript chained(final long orderId, final long accountId, final long chainOrderId)
+    {
+        final OrderFieldValues fields = new OrderFieldValues().set(OrderField.CHAIN_ORDER_ID, chainOrderId);
+        final OrderOptionsSetEncoder event = new OrderOptionsSetEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
+            .orderId(orderId).accountId(accountId).strategyId(fields.shortFormStrategyId()).instrumentId(market)
+            .strategyType(fields.shortFormStrategyType()).pegPriceType(PegPriceType.NONE).pegOffset((short)0);
+        OrderFieldsCodec.put(event.fields(), fields);
+        header.blockLength(event.encodedLength() + Long.BYTES);
+        more().header(event.eventHeader());
         return emit();
     }
 

@@ -1,7 +1,10 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.history.HistoryGap;
 import io.lockstep.sbe.common.AccountStatus;
+
+import java.util.Arrays;
 
 /** Makes a model drop the history that a node snapshot lacks, such as closed orders. */
 public final class RestartedModel
@@ -10,6 +13,21 @@ public final class RestartedModel
 
     private RestartedModel()
     {
+    }
+
+    /** Saves the model, and replaces it by the loaded copy. */
+    public static void reload(final ReadModel model)
+    {
+        final ModelWriter writer = new ModelWriter(model);
+        final ModelReader reader = new ModelReader();
+        boolean isMore = true;
+        while (isMore)
+        {
+            final ModelSerializer image = ModelSerializer.empty();
+            isMore = writer.write(image);
+            reader.read(ModelSerializer.of(Arrays.copyOf(image.array(), image.length())));
+        }
+        model.take(reader.model());
     }
 
     /** Without an open order. Of the accounts one is left, without its money. */

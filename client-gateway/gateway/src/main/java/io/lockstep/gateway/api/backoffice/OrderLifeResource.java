@@ -112,7 +112,7 @@ public final class OrderLifeResource
             {
                 final OrderInfo stored = 0 == missing.eventSeq() ? null : lookup.ask(
                     "older orders", (store) -> null == wanted.clientOrderId() ?
-                    store.closedOrder(wanted.orderId(), missing) :
+                    chains.find(store, wanted.orderId(), missing) :
                     store.order(wanted.accountId(), HistoryQuery.EVERYWHERE, wanted.clientOrderId(), missing), null);
                 // The model may still have the order's fills, now that its account is known.
                 call.continueWith(cluster.withModel(call, (again) ->

@@ -30,7 +30,6 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -222,19 +221,21 @@ public final class OrderResource
                     .require(call, command, command.instrumentId(), resolved.target(), wanted.restriction())
                     .thenCompose((ignored) -> chains.execute(call, wanted.name(), command, wanted.isChecked()));
             })
-            .thenApply(OrderResource::requireNotCancelledBefore)
+            .thenApply((outcome) -> requireNotCancelledBefore(call, wanted.name(), outcome))
             .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) : withTerms(call, outcome.order())
                 .thenCompose((order) -> cancelled(call, wanted, outcome, order))
                 .thenAccept(call::reply));
     }
 
-    private static Outcome requireNotCancelledBefore(final Outcome outcome)
+    private Outcome requireNotCancelledBefore(final HttpCall call, final OrderIdentifier name, final Outcome outcome)
     {
         if (outcome.isRedundant())
         {
+            // An evicted chain may have filled after its first order was replaced.
+            final String end = chains.isReplaced(call, name, outcome.order()) ? "replaced" : "cancelled";
             throw RejectCodeMapper.errorOf(
                 RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
-                "order " + outcome.order().orderId() + " was cancelled before");
+                "order " + outcome.order().orderId() + " was " + end + " before");
         }
         return outcome;
     }
@@ -307,7 +308,10 @@ public final class OrderResource
         final HttpCall call, final ReadModel model, final OrderIdentifier name, final Instrument instrument)
     {
         final OrderInfo order = chains.find(call, model, name);
-        final boolean isFound = null != order && order.instrumentId() == instrument.instrumentId();
+        // The client order id may be that of the chain's first order, which is evicted before the others.
+        final boolean mayMeanFirst = null != order && name.hasBoth() && name.orderId() != order.orderId() &&
+            !name.clientOrderId().equals(order.clientOrderId());
+        final boolean isFound = null != order && !mayMeanFirst && order.instrumentId() == instrument.instrumentId();
         return new Lookup(isFound ? OrderView.snapshotOf(order) : null, model.chainId());
     }
 
@@ -327,12 +331,46 @@ public final class OrderResource
             {
                 return cluster.explain(call, command, outcome, RejectCodeMapper.Request.QUERY).thenAccept(call::fail);
             }
+            return replyEvicted(call, name, instrument, outcome.order(), () -> history.withStoredTerms(
+                call, chainId, outcome.order(), (order) -> replyQueried(call, name, order, instrument)));
+        });
+    }
+
+    /**
+     * Answers for an order that the model has evicted, and that may be the first of a chain.
+     *
+     * @param replyOwn answers if the ids mean that very order.
+     */
+    private CompletableFuture<Void> replyEvicted(
+        final HttpCall call,
+        final OrderIdentifier name,
+        final Instrument instrument,
+        final OrderInfo named,
+        final Runnable replyOwn)
+    {
+        if (!chains.isReplaced(call, name, named) || named.clientOrderId().equals(name.clientOrderId()))
+        {
+            replyOwn.run();
+            return completedFuture(null);
+        }
+        final Consumer<OrderInfo> reply = (order) -> replyQueried(call, name, order, instrument);
+
+        return cluster.withModel(call, (model) ->
+        {
             // The model may have lagged behind the replacement, but has it after the cluster's reply.
-            final CompletableFuture<OrderInfo> latest = !chains.isReplaced(call, name, outcome.order()) ?
-                completedFuture(null) : cluster.read(call, (model) -> lookUp(call, model, name, instrument).order());
-            final Consumer<OrderInfo> reply = (order) -> replyQueried(call, name, order, instrument);
-            return latest.thenAccept((order) -> Optional.ofNullable(order)
-                .ifPresentOrElse(reply, () -> history.withStoredTerms(call, chainId, outcome.order(), reply)));
+            final OrderInfo retained = chains.find(call, model, name);
+            if (null != retained)
+            {
+                reply.accept(OrderView.snapshotOf(retained));
+            }
+            else if (call.accountIn(model).mayLackChain(name.orderId()))
+            {
+                history.endOfChain(call, model, named, reply);
+            }
+            else
+            {
+                replyOwn.run();
+            }
         });
     }
 
@@ -356,7 +394,8 @@ public final class OrderResource
                     RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
                     "orderId: " + name.orderId() + " is no order of this account in " + instrument.compactSymbol());
             }
-            replyQueried(call, name, orders.get(0), instrument);
+            call.continueWith(replyEvicted(
+                call, name, instrument, orders.get(0), () -> replyQueried(call, name, orders.get(0), instrument)));
         }));
     }
 

@@ -458,6 +458,25 @@ final class OrderMessageHandler
     {
         if (null == latest && null != replaced)
         {
+            queue.execute(() -> followEvicted(replaced, consumer));
+            return;
+        }
+        final int instrumentId = shared.port.referenceData().instrument(message.required(SYMBOL)).instrumentId();
+        consumer.accept(null != latest && instrumentId == latest.instrumentId() ? latest : null);
+    }
+
+    /** The query route finds the end of a chain in the store, unless it must take the id for its own order. */
+    private void followEvicted(final OrderInfo replaced, final Consumer<OrderInfo> consumer)
+    {
+        final Route route =
+            OrderTranslator.query(message.required(SYMBOL), Long.toString(replaced.chainOrderId()), null);
+        call(route, false, (result) ->
+        {
+            if (result instanceof CallResult.Orders found && found.orders().get(0).orderId() > replaced.orderId())
+            {
+                consumer.accept(found.orders().get(0));
+                return;
+            }
             withLevel((isAtLevel8) ->
             {
                 if (isAtLevel8)
@@ -470,10 +489,7 @@ final class OrderMessageHandler
                     consumer.accept(replaced);
                 }
             });
-            return;
-        }
-        final int instrumentId = shared.port.referenceData().instrument(message.required(SYMBOL)).instrumentId();
-        consumer.accept(null != latest && instrumentId == latest.instrumentId() ? latest : null);
+        });
     }
 
     private Runnable massStatus()
@@ -584,6 +600,11 @@ final class OrderMessageHandler
 
     private void call(final Route route, final Consumer<CallResult> consumer)
     {
+        call(route, isPlain, consumer);
+    }
+
+    private void call(final Route route, final boolean namesExactOrder, final Consumer<CallResult> consumer)
+    {
         if (!session.isOpen())
         {
             finish();
@@ -593,7 +614,7 @@ final class OrderMessageHandler
             message.sendingTimeUs() + Math.max(0, Decimals.parse(message.required(RECV_WINDOW), RECV_WINDOW_SCALE));
         route.params().connectionId(connectionId);
         route.params().memo(memo);
-        route.params().namesExactOrder(isPlain);
+        route.params().namesExactOrder(namesExactOrder);
         shared.gate.dispatch(
             new ApiRequestFilter.SessionRequest(
                 route.method(), route.path(), route.params(), session.key(), session.address(),

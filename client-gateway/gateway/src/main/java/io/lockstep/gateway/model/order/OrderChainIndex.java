@@ -2,6 +2,7 @@ package io.lockstep.gateway.model.order;
 
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
+import org.agrona.collections.Long2LongHashMap;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,6 +16,9 @@ public final class OrderChainIndex
     /** Only chains with a replacement. */
     private final KeyedSet<OrderView> latestByChain = new KeyedSet<>(OrderView::chainOrderId);
     private final Map<String, Alias> chainsByAlias = new LinkedHashMap<>();
+    private final Long2LongHashMap highestEvictedChainByAccount = new Long2LongHashMap(OrderView.NO_ORDER);
+    /** A saved model does not say which of the orders that it had evicted were of a chain. */
+    private long highestIdEvictedBeforeLoad;
     private long lastEvictedEventSeq;
     private long highestOrderId;
 
@@ -46,6 +50,23 @@ public final class OrderChainIndex
     public void evict(final OrderView order)
     {
         latestByChain.remove(order);
+        if (order.chainOrderId() != order.orderId())
+        {
+            highestEvictedChainByAccount.put(
+                order.accountId(), Math.max(order.chainOrderId(), highestEvictedChainByAccount.get(order.accountId())));
+        }
+    }
+
+    /** A loaded history lacks orders up to this id. */
+    public void onLoaded(final long highestEvictedOrderId)
+    {
+        highestIdEvictedBeforeLoad = Math.max(highestIdEvictedBeforeLoad, highestEvictedOrderId);
+    }
+
+    /** False if no evicted order of the account has continued a chain with this id. */
+    public boolean mayHaveEvicted(final long accountId, final long chainOrderId)
+    {
+        return chainOrderId <= Math.max(highestIdEvictedBeforeLoad, highestEvictedChainByAccount.get(accountId));
     }
 
     /** Ids rise, so every order up to this one has been placed. */

@@ -84,7 +84,7 @@ class CancelRoutesTest
     @Test
     void shouldQueryACheckedOrderOnceIfItHasNoReplacement() throws IOException
     {
-        try (HttpFixture http = HttpFixture.followingChains(directory))
+        try (HttpFixture http = HttpFixture.followingChains(directory, true))
         {
             http.cluster.answer = (command) -> OrderRoutesTest.applied(
                 command, command instanceof CancelOrder ? OrderStatus.CANCELED : OrderStatus.NEW, 0, List.of());
