@@ -192,6 +192,10 @@ public final class InstalledTopology extends Topology
             "--cql", storeAddress(instance.settings().ports().cql()), "--replication", "1", "--fix",
             "--operator", TestNetwork.CLIENT + "/32", "--sbe-client", TestNetwork.CLIENT + "/32",
             "--package", carried.toString(), "--set", "bridge.operations.key.file=/etc/lockstep/cashier.key"));
+        if (null == release)
+        {
+            arguments.addAll(List.of("--defaults", "0.8"));
+        }
         if (isByHand)
         {
             // The clients go on trusting the certificate that was installed by hand.
