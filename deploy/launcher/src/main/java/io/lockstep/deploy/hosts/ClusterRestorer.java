@@ -128,6 +128,8 @@ public final class ClusterRestorer
     /** Takes the steps that are left once the nodes and the first bridge are restored. */
     public Result resume(final String id, final Goal goal)
     {
+        // The first bridge would apply its open corrections again, which needs a closed exchange.
+        hosts.keySet().removeIf(this::isRecorder);
         probe(Path.of("/"));
         return runSteps(id, Map.of(), goal, new Request(null, null, null, List.of()));
     }

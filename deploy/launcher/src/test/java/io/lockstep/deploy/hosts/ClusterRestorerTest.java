@@ -79,6 +79,17 @@ class ClusterRestorerTest
     }
 
     @Test
+    void shouldLeaveTheFirstBridgeAloneAfterTheOpening() throws IOException
+    {
+        // With a correction still open, an open exchange rejects the first bridge's step.
+        write("b/code", "1");
+
+        assertEquals(new Result("ID", 0), restorer().resume("ID", Goal.DONE));
+
+        assertEquals("--id=ID --until=DONE\n", read("g/commands"));
+    }
+
+    @Test
     void shouldEndTheWaitingHostsWhenOneFails() throws IOException
     {
         write("n0/code", "1");
