@@ -52,7 +52,7 @@ public record JvmDescription(String heapVariable, String maxHeap, List<String> o
             case GATEWAY -> new JvmDescription("LOCKSTEP_GATEWAY_HEAP", "1g", List.of());
             // With a small young generation, in-flight batches are promoted and cause full collections.
             case BRIDGE -> new JvmDescription(null, "512m", List.of("-Xms384m", "-Xmn192m"));
-            case FEED -> new JvmDescription("LOCKSTEP_FEED_HEAP", "512m", List.of("-Xms256m"));
+            case FEED -> new JvmDescription("LOCKSTEP_FEED_HEAP", "512m", List.of("-Xms64m"));
             case STANDBY -> new JvmDescription(null, "512m", List.of("-Xms256m"));
         };
     }
