@@ -69,6 +69,10 @@ public final class ModelReader
             default ->
             {
                 state.restoredEventSeq = image.value(0L);
+                if (image.hasMore())
+                {
+                    state.orders.chains.imageOfEvicted(image);
+                }
                 hasEnded = true;
                 if (!image.isSince(ModelWriter.SINCE_INTERNAL_MOVEMENTS))
                 {

@@ -24,7 +24,7 @@ public final class ModelWriter
         ACCOUNTS,
         /** The trades and statistics of one book. */
         BOOK,
-        /** The last part. */
+        /** The last part. Release 0.7.0 ignores what follows its event sequence, so that needs no new format. */
         END,
         /** Open orders of the preceding account, if it has too many for one part. Since format 6. */
         OPEN_ORDERS,
@@ -80,7 +80,11 @@ public final class ModelWriter
             case OPEN_ORDERS -> model.cursor = model.cursor.write(image, partLength) ? model.cursor : null;
             case API_KEYS -> writeKeys(image);
             case BOOK -> model.imageOfBook(image, instrumentIds[nextBook++]).imageOfOpeningPrice(image);
-            default -> image.value(model.eventSeq);
+            default ->
+            {
+                image.value(model.eventSeq);
+                model.orders.chains.imageOfEvicted(image);
+            }
         }
         return Part.END != last;
     }

@@ -153,6 +153,37 @@ class ChainFollowerTest
     }
 
     @Test
+    void shouldRememberAcrossRestartsThatAnEvictedOrderBeganNoChain() throws IOException
+    {
+        launch(false);
+        fillChain(1);
+        replaceWithoutChain(5);
+        closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS);
+        http.cluster.answer = this::report;
+
+        for (int restart = 0; restart < 2; restart++)
+        {
+            RestartedModel.reload(http.cluster.model);
+            assertHas(query("5"), CANCELED);
+            assertHas(query("1"), "\"code\":-1127");
+        }
+    }
+
+    @Test
+    void shouldStateNoStatusOfAChainThatAnEarlierReleaseHasEvicted() throws IOException
+    {
+        launch(false);
+        fillChain(1);
+        closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS);
+        http.cluster.answer = this::report;
+
+        RestartedModel.reloadWithoutEvictedChains(http.cluster.model);
+        assertHas(query("1"), "\"code\":-1127");
+        RestartedModel.reload(http.cluster.model);
+        assertHas(query("1"), "\"code\":-1127");
+    }
+
+    @Test
     void shouldShowAnEvictedFirstOrderByBothItsIdsWhileItsChainIsRetained() throws IOException
     {
         launch(false);

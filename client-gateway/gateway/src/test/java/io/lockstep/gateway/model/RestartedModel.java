@@ -18,6 +18,17 @@ public final class RestartedModel
     /** Saves the model, and replaces it by the loaded copy. */
     public static void reload(final ReadModel model)
     {
+        reload(model, Integer.MAX_VALUE);
+    }
+
+    /** The last part of release 0.7.0 has only its type and an event sequence. */
+    public static void reloadWithoutEvictedChains(final ReadModel model)
+    {
+        reload(model, Integer.BYTES + Long.BYTES);
+    }
+
+    private static void reload(final ReadModel model, final int maxEndLength)
+    {
         final ModelWriter writer = new ModelWriter(model);
         final ModelReader reader = new ModelReader();
         boolean isMore = true;
@@ -25,7 +36,8 @@ public final class RestartedModel
         {
             final ModelSerializer image = ModelSerializer.empty();
             isMore = writer.write(image);
-            reader.read(ModelSerializer.of(Arrays.copyOf(image.array(), image.length())));
+            final int length = isMore ? image.length() : Math.min(image.length(), maxEndLength);
+            reader.read(ModelSerializer.of(Arrays.copyOf(image.array(), length)));
         }
         model.take(reader.model());
     }

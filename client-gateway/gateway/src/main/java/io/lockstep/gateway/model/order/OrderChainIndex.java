@@ -1,9 +1,11 @@
 package io.lockstep.gateway.model.order;
 
+import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
 import org.agrona.collections.Long2LongHashMap;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -17,7 +19,7 @@ public final class OrderChainIndex
     private final KeyedSet<OrderView> latestByChain = new KeyedSet<>(OrderView::chainOrderId);
     private final Map<String, Alias> chainsByAlias = new LinkedHashMap<>();
     private final Long2LongHashMap highestEvictedChainByAccount = new Long2LongHashMap(OrderView.NO_ORDER);
-    /** A saved model does not say which of the orders that it had evicted were of a chain. */
+    /** A model that 0.7.0 or earlier saved does not say which of the orders that it had evicted were of a chain. */
     private long highestIdEvictedBeforeLoad;
     private long lastEvictedEventSeq;
     private long highestOrderId;
@@ -61,6 +63,18 @@ public final class OrderChainIndex
     public void onLoaded(final long highestEvictedOrderId)
     {
         highestIdEvictedBeforeLoad = Math.max(highestIdEvictedBeforeLoad, highestEvictedOrderId);
+    }
+
+    /** Saves or loads which chains were evicted. A load replaces the coarser bound of {@link #onLoaded}. */
+    public void imageOfEvicted(final ModelSerializer image)
+    {
+        highestIdEvictedBeforeLoad = image.value(highestIdEvictedBeforeLoad);
+        image.each(new ArrayList<>(highestEvictedChainByAccount.keySet()), 0L, (known) ->
+        {
+            final long accountId = image.value(known.longValue());
+            highestEvictedChainByAccount.put(accountId, image.value(highestEvictedChainByAccount.get(accountId)));
+            return accountId;
+        });
     }
 
     /** False if no evicted order of the account has continued a chain with this id. */
