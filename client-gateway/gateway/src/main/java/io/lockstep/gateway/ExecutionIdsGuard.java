@@ -16,7 +16,8 @@ import java.util.Properties;
 
 /**
  * Remembers a gateway's scheme of execution ids beside its model, and rejects a start that would renumber the reports
- * that customers have stored. Release 0.7.0 allowed a switch, so one without the key {@code defaults} is only logged.
+ * that customers have stored as a side effect of the key {@code defaults}. Any other switch is only logged: it is
+ * deliberate, because the launcher keeps the scheme of an exchange that has run, and release 0.7.0 allowed it.
  */
 final class ExecutionIdsGuard
 {
@@ -44,11 +45,11 @@ final class ExecutionIdsGuard
         }
         if (null != before && !before.equals(now))
         {
-            if (null != defaults || last.containsKey(Defaults.KEY))
+            if (!configuration.setsExecutionIds() && (null != defaults || last.containsKey(Defaults.KEY)))
             {
                 throw new SettingsException(KEY + ": must stay " + before + ", not " + now + ", because a switch " +
                     "renumbers all past reports. Set " + KEY + "=" + before + ". To switch anyway, set " + KEY + "=" +
-                    now + " and delete " + file);
+                    now);
             }
             LOGGER.warn("{} changes from {} to {}, which renumbers all past reports", KEY, before, now);
         }

@@ -137,7 +137,8 @@ class GatewayConfigurationTest
         "testing=false        | defaults=0.8                      | must stay event, not report",
         "defaults=0.6         | defaults=0.8                      | must stay event, not report",
         "defaults=0.8         | testing=false                     | must stay report, not event",
-        "defaults=0.8         | defaults=0.8 execution.ids=event  | must stay report, not event",
+        "defaults=0.8         | defaults=0.8 execution.ids=event  |",
+        "defaults=0.6         | execution.ids=report              |",
         "-                    | defaults=0.8                      | required beside defaults",
         "-                    | defaults=0.8 execution.ids=event  |",
         "-                    | execution.ids=report              |",
@@ -146,7 +147,7 @@ class GatewayConfigurationTest
         "execution.ids=report | defaults=0.8                      |",
         "testing=false        | execution.ids=report              |",
         "execution.ids=report | testing=false                     |"})
-    void shouldRejectAnEditThatRenumbersPastReportsUnlessTheLastReleaseAllowedIt(
+    void shouldRejectAnEditThatRenumbersPastReportsAsASideEffectOfDefaults(
         final String before, final String after, final String error, @TempDir final Path folder) throws IOException
     {
         properties.setProperty("model.file", folder.resolve("model").toString());
