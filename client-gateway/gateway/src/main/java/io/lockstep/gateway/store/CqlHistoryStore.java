@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 public final class CqlHistoryStore implements HistoryStore, AutoCloseable
 {
     private final StoreSession store;
+    private final StoredChainReader chains;
     private final NanoClock clock;
 
     /**
@@ -49,6 +50,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         final NanoClock clock)
     {
         this.store = new StoreSession(contacts, datacenter, keyspace, access);
+        this.chains = new StoredChainReader(store);
         this.clock = clock;
     }
 
@@ -164,8 +166,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     public OrderInfo endOfChain(final long orderId, final Dropped dropped)
     {
         requireAll(dropped);
-        final long lastId = new StoredChainReader(store, new QueryTimeout(clock, StoredChainReader.TOO_LONG))
-            .lastOrderId(orderId);
+        final long lastId = chains.lastOrderId(orderId, new QueryTimeout(clock, StoredChainReader.TOO_LONG));
         return new StoredOrderReader(store).closedOrders(List.of(lastId), Long.MAX_VALUE).get(lastId);
     }
 

@@ -1,49 +1,99 @@
 package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.order.OrderField;
 
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
-/** Follows a chain of replacements through the stored orders, one row at a time. An instance serves one query. */
+/**
+ * Follows a chain of replacements through the stored orders, one row at a time. All accounts share the history threads,
+ * so a query's reads are bounded, and the next query of that chain continues where it stopped. Thread-safe.
+ */
 final class StoredChainReader
 {
-    static final String TOO_LONG = "the chain is too long; send the order id in the ExecID (17) of its last report";
+    static final String TOO_LONG =
+        "repeat the query to continue, or send the order id in the ExecID (17) of the chain's last report";
+    static final int MAX_READS = 100;
+    static final int MAX_CHAINS = 10_000;
 
+    /** A search of an account's events by time, and the row that it finds. It takes more beyond 100,000 events. */
+    private static final int SEARCH_READS = 20;
     private static final String CHAIN_ORDER_ID = OrderField.CHAIN_ORDER_ID.column;
 
     private final StoreSession store;
-    private final QueryTimeout timeout;
+    /** In order of access. */
+    private final Map<Long, Progress> progressByChain = new LinkedHashMap<>(16, 0.75f, true);
 
-    StoredChainReader(final StoreSession store, final QueryTimeout timeout)
+    /** @param isLast whether the order's replacement is known to be outside the chain. */
+    private record Progress(long orderId, boolean isLast)
     {
-        this.store = store;
-        this.timeout = timeout;
     }
 
-    /** Returns the argument unless it is the id of a chain's first order. */
-    long lastOrderId(final long chainOrderId)
+    StoredChainReader(final StoreSession store)
     {
-        long lastId = chainOrderId;
-        Row last = row(lastId);
-        while (null != last && CloseReason.REPLACED.name().equals(last.getString("close_reason")))
+        this.store = store;
+    }
+
+    /** Returns the argument unless it is the id of a chain's first order. Throws a busy error if the reads run out. */
+    long lastOrderId(final long chainOrderId, final QueryTimeout timeout)
+    {
+        Progress reached = progressOf(chainOrderId);
+        Row last = row(reached.orderId());
+        int reads = 1;
+        if (chainOrderId != reached.orderId() && !continues(last, chainOrderId))
+        {
+            // The row has expired, or the store has been rebuilt.
+            reached = new Progress(chainOrderId, false);
+            last = row(chainOrderId);
+            reads++;
+        }
+        while (!reached.isLast() && null != last && CloseReason.REPLACED.name().equals(last.getString("close_reason")))
         {
             timeout.check();
-            final Row next = replacementOf(last);
-            // A replacement through another API than FIX begins a chain of its own.
-            if (null == next || !OrderRowDecoder.has(next, CHAIN_ORDER_ID) ||
-                chainOrderId != next.getLong(CHAIN_ORDER_ID))
+            reads += last.isNull("replaced_by_order_id") ? SEARCH_READS : 1;
+            if (reads > MAX_READS)
+            {
+                throw ApiErrors.busy("orderId: the chain of order " + chainOrderId + " takes more than " + MAX_READS +
+                    " reads of the store; " + TOO_LONG);
+            }
+            last = replacementOf(last, timeout);
+            if (null == last)
             {
                 break;
             }
-            last = next;
-            lastId = next.getLong("order_id");
+            // A replacement through another API than FIX begins a chain of its own.
+            reached = continues(last, chainOrderId) ?
+                new Progress(last.getLong("order_id"), false) : new Progress(reached.orderId(), true);
+            remember(chainOrderId, reached);
         }
-        return lastId;
+        return reached.orderId();
     }
 
-    private Row replacementOf(final Row order)
+    private synchronized Progress progressOf(final long chainOrderId)
+    {
+        return progressByChain.getOrDefault(chainOrderId, new Progress(chainOrderId, false));
+    }
+
+    private synchronized void remember(final long chainOrderId, final Progress progress)
+    {
+        progressByChain.put(chainOrderId, progress);
+        if (progressByChain.size() > MAX_CHAINS)
+        {
+            progressByChain.remove(progressByChain.keySet().iterator().next());
+        }
+    }
+
+    private static boolean continues(final Row order, final long chainOrderId)
+    {
+        return null != order && OrderRowDecoder.has(order, CHAIN_ORDER_ID) &&
+            chainOrderId == order.getLong(CHAIN_ORDER_ID);
+    }
+
+    private Row replacementOf(final Row order, final QueryTimeout timeout)
     {
         if (!order.isNull("replaced_by_order_id"))
         {

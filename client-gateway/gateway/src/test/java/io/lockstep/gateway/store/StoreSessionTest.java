@@ -22,7 +22,7 @@ class StoreSessionTest
     /** A ScyllaDB that was not configured otherwise refuses more. */
     private static final int MAX_KEYS = 100;
 
-    private static <T> T proxy(final Class<T> type, final InvocationHandler handler)
+    static <T> T proxy(final Class<T> type, final InvocationHandler handler)
     {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type}, handler));
     }
@@ -30,6 +30,18 @@ class StoreSessionTest
     private static Row row(final Object key)
     {
         return proxy(Row.class, (any, method, args) -> key);
+    }
+
+    static CompletableFuture<AsyncResultSet> page(final List<Row> rows)
+    {
+        final Deque<Row> left = new ArrayDeque<>(rows);
+        return CompletableFuture.completedFuture(proxy(AsyncResultSet.class, (page, called, none) ->
+            switch (called.getName())
+            {
+                case "remaining" -> left.size();
+                case "one" -> left.remove();
+                default -> false;
+            }));
     }
 
     @Test
@@ -42,14 +54,7 @@ class StoreSessionTest
             assertEquals("SELECT id FROM store.things WHERE id IN ?", query.getQuery());
             final List<?> keys = (List<?>)query.getPositionalValues().get(0);
             asked.add(keys.size());
-            final Deque<Object> left = new ArrayDeque<>(keys);
-            return CompletableFuture.completedFuture(proxy(AsyncResultSet.class, (page, called, none) ->
-                switch (called.getName())
-                {
-                    case "remaining" -> left.size();
-                    case "one" -> row(left.remove());
-                    default -> false;
-                }));
+            return page(keys.stream().map(StoreSessionTest::row).toList());
         });
         final List<Long> keys = LongStream.rangeClosed(1, 2 * MAX_KEYS + 1).boxed().toList();
         final StoreSession store = new StoreSession(scylla, "store");
