@@ -39,9 +39,10 @@ final class ExecutionIdsGuard
         if (null == before && null != defaults && !configuration.setsExecutionIds() &&
             Files.exists(configuration.modelFile()))
         {
-            throw new SettingsException(KEY + ": required beside " + Defaults.KEY + ", because this gateway has run " +
-                "before, and " + now + " may renumber all past reports. Set the value that it had; without the key " +
-                "that was " + ChangedDefault.EXECUTION_IDS.oldValue());
+            throw new SettingsException(KEY + ": required beside " + Defaults.KEY + ", because model.file does not " +
+                "tell the scheme, and " + now + " may renumber all past reports. Set the value of the gateway that " +
+                "saved it, which --print-config shows there; without both keys that is " +
+                ChangedDefault.EXECUTION_IDS.oldValue());
         }
         if (null != before && !before.equals(now))
         {

@@ -6,6 +6,8 @@ import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.ServerIdentity;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.restore.DurableFiles;
+import io.lockstep.settings.ChangedDefault;
+import io.lockstep.settings.Defaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +100,12 @@ final class BundleAssembler
         if (Role.GATEWAY == role && offersGenesis)
         {
             settings.putIfAbsent("genesis.chain.id", cluster.get(ClusterDescription.CHAIN_ID));
+        }
+        if (Role.GATEWAY == role && settings.containsKey(Defaults.KEY))
+        {
+            // A model that was copied, or saved by 0.7.0, does not tell the gateway which scheme the exchange has.
+            settings.putIfAbsent(
+                ChangedDefault.EXECUTION_IDS.key(), cluster.defaults().valueOf(ChangedDefault.EXECUTION_IDS));
         }
         final Map<String, String> secrets = new HashMap<>();
         if (Role.FEED == role)

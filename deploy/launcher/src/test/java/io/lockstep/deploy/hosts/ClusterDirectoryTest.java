@@ -136,7 +136,9 @@ class ClusterDirectoryTest
             SetUpDefaults.of(Defaults.V0_8));
         new Credentials().createForProduction(instance, Defaults.V0_8);
 
-        assertEquals("0.8", bundle(dir, full(), "g1").properties(Role.GATEWAY.settingsFile()).get("defaults"));
+        final Map<String, String> settings = bundle(dir, full(), "g1").properties(Role.GATEWAY.settingsFile());
+        assertEquals("0.8", settings.get("defaults"));
+        assertEquals("report", settings.get("execution.ids"), "without it, a gateway rejects a copied model");
     }
 
     @Test
