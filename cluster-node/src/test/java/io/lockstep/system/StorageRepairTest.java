@@ -276,11 +276,15 @@ class StorageRepairTest
             final TestTrading trading = setUp(cluster);
             final int leader = moveLeader(cluster, (former + 1) % NODES);
             final ExchangeNode node = cluster.node(former);
+            // The client must find each new leader first, because a node that is held for 10 s exits.
+            deposit(trading, "first-move");
             whileInElection(node, () -> deposit(trading, "intact"));
             cluster.awaitEvent(cluster.node(leader).status().eventSeq());
             cluster.awaitReady();
             assertEquals(former, moveLeader(cluster, former), "a majority has confirmed it again");
+            deposit(trading, "second-move");
             moveLeader(cluster, leader);
+            deposit(trading, "third-move");
 
             // The election comes before the next comparison.
             field(node, "divergenceMonitor", AutoCloseable.class).close();
