@@ -1,29 +1,35 @@
 package io.lockstep.node;
 
+import io.lockstep.node.PeerChainReader.Chain;
+import io.lockstep.node.PeerChainReader.Checkpoints;
+import io.lockstep.node.PeerChainReader.Contact;
 import io.lockstep.service.status.ServiceStatus;
-import io.lockstep.status.NodeStatus;
 import io.lockstep.util.StoppableLoop;
+import io.lockstep.util.Threads;
 
-import java.io.FileNotFoundException;
-import java.io.IOException;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Detects replica divergence by comparing this node's event chain hashes with those of its peers. The state machine is
  * deterministic, so a difference means a memory, disk or software fault. This node stops if a majority agrees on
  * another hash. The monitor also feeds the {@link ChainQuorum}, and tracks the peers' log positions.
  * <p>
- * Unreachable peers are ignored.
+ * Each peer is read on a thread of its own, so that a lost host delays no other peer's answer. The monitor's thread
+ * compares the answers.
  */
 final class DivergenceMonitor extends StoppableLoop
 {
@@ -38,7 +44,9 @@ final class DivergenceMonitor extends StoppableLoop
     private final Listener listener;
     /** Indexed by node id; null for this node and for peers that have not answered yet. */
     private final AtomicReferenceArray<Long> logPositions;
-    private final Set<Integer> peersOfThisHistory = new HashSet<>();
+    private final List<Peer> peers;
+    private final Map<Integer, Map<Long, Long>> lastCheckpoints = new HashMap<>();
+    private final Map<Integer, Map<Long, Long>> lastChains = new HashMap<>();
     private volatile long agreedEventSeq;
     private boolean isReported;
     private volatile boolean hasDiverged;
@@ -53,6 +61,26 @@ final class DivergenceMonitor extends StoppableLoop
         void onDivergence();
     }
 
+    private static final class Peer
+    {
+        private final int nodeId;
+        private final PeerChainReader reader;
+        private boolean isDue;
+        private boolean isAsked;
+        private boolean wasAskedSinceJoin;
+
+        Peer(final NodeConfiguration configuration, final int nodeId)
+        {
+            this.nodeId = nodeId;
+            reader = new PeerChainReader(configuration, nodeId);
+        }
+    }
+
+    /** @param chain null unless the periodic comparison was due. */
+    private record Answer(Peer peer, boolean wasPending, Checkpoints checkpoints, Chain chain)
+    {
+    }
+
     DivergenceMonitor(final NodeConfiguration configuration, final ServiceStatus status, final Listener listener)
     {
         super("chain-watch");
@@ -61,6 +89,8 @@ final class DivergenceMonitor extends StoppableLoop
         this.listener = listener;
         quorum = new ChainQuorum(configuration.members().size());
         logPositions = new AtomicReferenceArray<>(configuration.members().size());
+        peers = IntStream.range(0, configuration.members().size()).filter((id) -> id != configuration.nodeId())
+            .mapToObj((id) -> new Peer(configuration, id)).toList();
     }
 
     @Override
@@ -113,72 +143,116 @@ final class DivergenceMonitor extends StoppableLoop
     @Override
     public void run()
     {
-        long nextPollNs = System.nanoTime();
-        while (!isStopped())
-        {
-            final boolean isDue = System.nanoTime() - nextPollNs >= 0;
-            if (isDue || quorum.isPending() && !isReported)
-            {
-                final Map<Integer, Map<Long, Long>> others = poll(this::readCheckpoints);
-                compareCheckpoints(others);
-                // Without start.requires.peers, the status ports may be closed between the nodes.
-                if (!hasAnyPeerAnswered && 0 == configuration.peers().required() && quorum.isPending())
-                {
-                    NodeLog.LOG.warn("no peer's status port answers, so the chain hashes are not compared");
-                    others.keySet().forEach(quorum::onIncomparable);
-                }
-            }
-            if (isDue)
-            {
-                compare(poll(this::read));
-                nextPollNs = System.nanoTime() + INTERVAL_NS;
-            }
-            pause(quorum.isConfirmed() ? CONFIRMED_INTERVAL_NS : UNCONFIRMED_INTERVAL_NS);
-        }
-    }
-
-    private Map<Integer, Map<Long, Long>> poll(final IntFunction<Map<Long, Long>> reader)
-    {
-        final Map<Integer, Map<Long, Long>> others = new TreeMap<>();
-        for (int id = 0; id < configuration.members().size() && !isStopped(); id++)
-        {
-            if (id != configuration.nodeId())
-            {
-                others.put(id, reader.apply(id));
-            }
-        }
-        return isStopped() ? Map.of() : others;
-    }
-
-    /** Compares at once, because a lost host delays the next peer's answer. */
-    private Map<Long, Long> readCheckpoints(final int id)
-    {
+        final ExecutorService readers = Executors.newCachedThreadPool((task) -> Threads.daemon("chain-reader", task));
         try
         {
-            final Map<Long, Long> other = PeerHttpClient.numbers(PeerHttpClient.require(
-                configuration.members().get(id), ChainQuorum.PAGE + "?upto=" + status.logPosition()));
-            hasAnyPeerAnswered = true;
-            if (!quorum.compare(id, status.tickMarks().at(other.keySet()), other))
+            final CompletionService<Answer> answers = new ExecutorCompletionService<>(readers);
+            long nextPollNs = System.nanoTime();
+            while (!isStopped())
             {
-                status.onDifference();
-            }
-            return other;
-        }
-        catch (final FileNotFoundException ex)
-        {
-            hasAnyPeerAnswered = true;
-            // A node that waits to start has no status either.
-            final NodeStatus peer = PeerHttpClient.status(configuration.members().get(id));
-            if (peer.hasAnswered() && !peer.servesCheckpoints())
-            {
-                quorum.onIncomparable(id);
+                if (System.nanoTime() - nextPollNs >= 0)
+                {
+                    peers.forEach((peer) -> peer.isDue = true);
+                    nextPollNs = System.nanoTime() + INTERVAL_NS;
+                }
+                peers.forEach((peer) -> ask(peer, answers));
+                takeAnswers(answers, quorum.isConfirmed() ? CONFIRMED_INTERVAL_NS : UNCONFIRMED_INTERVAL_NS);
             }
         }
-        catch (final IOException ex)
+        catch (final InterruptedException ex)
         {
-            NodeLog.LOG.debug("no checkpoints from node {}", id, ex);
+            Thread.currentThread().interrupt();
         }
-        return Map.of();
+        catch (final ExecutionException ex)
+        {
+            throw new IllegalStateException("cannot read a peer's chain hashes", ex.getCause());
+        }
+        finally
+        {
+            readers.shutdown();
+        }
+    }
+
+    private void ask(final Peer peer, final CompletionService<Answer> answers)
+    {
+        final boolean isPending = quorum.isPending();
+        if (peer.isAsked || !peer.isDue && (!isPending || isReported))
+        {
+            return;
+        }
+
+        final boolean needsChain = peer.isDue;
+        peer.isDue = false;
+        peer.isAsked = true;
+        answers.submit(() -> new Answer(peer, isPending, peer.reader.checkpointsUpTo(status.logPosition()),
+            needsChain ? peer.reader.chainAfter(agreedEventSeq) : null));
+    }
+
+    private void takeAnswers(final CompletionService<Answer> answers, final long durationNs)
+        throws InterruptedException, ExecutionException
+    {
+        final long deadlineNs = System.nanoTime() + durationNs;
+        Future<Answer> answer = answers.poll(durationNs, TimeUnit.NANOSECONDS);
+        while (null != answer && !isStopped())
+        {
+            onAnswer(answer.get());
+            answer = answers.poll(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        confirmWithoutPeers();
+    }
+
+    private void onAnswer(final Answer answer)
+    {
+        final Peer peer = answer.peer();
+        peer.isAsked = false;
+        peer.wasAskedSinceJoin |= answer.wasPending();
+        onCheckpoints(peer.nodeId, answer.checkpoints());
+        if (null != answer.chain())
+        {
+            onChain(peer.nodeId, answer.chain());
+        }
+    }
+
+    private void onCheckpoints(final int nodeId, final Checkpoints checkpoints)
+    {
+        final Map<Long, Long> hashes = checkpoints.hashes();
+        hasAnyPeerAnswered |= Contact.NONE != checkpoints.contact();
+        if (Contact.INCOMPARABLE == checkpoints.contact())
+        {
+            quorum.onIncomparable(nodeId);
+        }
+        else if (!quorum.compare(nodeId, status.tickMarks().at(hashes.keySet()), hashes))
+        {
+            status.onDifference();
+        }
+        lastCheckpoints.put(nodeId, hashes);
+        compareCheckpoints(lastCheckpoints);
+    }
+
+    private void onChain(final int nodeId, final Chain chain)
+    {
+        if (null != chain.logPosition())
+        {
+            logPositions.set(nodeId, chain.logPosition());
+        }
+        // The restored log of a peer that missed a restore would look rolled back.
+        if (chain.hasSameHistory())
+        {
+            listener.onPeerPosition(nodeId, chain.logPosition());
+        }
+        lastChains.put(nodeId, chain.hashes());
+        compare(lastChains);
+    }
+
+    /** Without start.requires.peers, the status ports may be closed between the nodes. */
+    private void confirmWithoutPeers()
+    {
+        if (!hasAnyPeerAnswered && 0 == configuration.peers().required() && quorum.isPending() &&
+            peers.stream().allMatch((peer) -> peer.wasAskedSinceJoin))
+        {
+            NodeLog.LOG.warn("no peer's status port answers, so the chain hashes are not compared");
+            peers.forEach((peer) -> quorum.onIncomparable(peer.nodeId));
+        }
     }
 
     /** @param others each peer's hashes by log position; empty for a peer that does not answer. */
@@ -233,25 +307,6 @@ final class DivergenceMonitor extends StoppableLoop
             isReported = true;
         }
         return hashes;
-    }
-
-    private Map<Long, Long> read(final int id)
-    {
-        final String text = PeerHttpClient.get(configuration.members().get(id), "/chain?after=" + agreedEventSeq);
-        if (text.isEmpty())
-        {
-            peersOfThisHistory.remove(id);
-            return Map.of();
-        }
-        final int endOfLine = text.indexOf('\n');
-        logPositions.set(id, Long.valueOf(text.substring(0, endOfLine)));
-        // A peer that missed a restore reports a position of the old log. Its restored log would look rolled back.
-        if (peersOfThisHistory.contains(id) || NodeStorage.hasSameHistory(configuration, id))
-        {
-            peersOfThisHistory.add(id);
-            listener.onPeerPosition(id, logPositions.get(id));
-        }
-        return PeerHttpClient.numbers(text.substring(endOfLine + 1));
     }
 
     @Override

@@ -8,12 +8,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A node stops only if a majority agrees on another hash. It counts every difference that it sees. */
@@ -63,22 +69,53 @@ class DivergenceMonitorTest
     @Test
     void shouldNoteNoPositionOfAPeerWithAnotherRestoreId()
     {
-        try (StatusServer other = peer("other"); StatusServer same = peer("");
+        final AtomicInteger askedCount = new AtomicInteger();
+        try (StatusServer other = peer("other", askedCount); StatusServer same = peer("", new AtomicInteger());
             DivergenceMonitor watch = new DivergenceMonitor(
                 configuration(other.port() - HTTP_OFFSET, same.port() - HTTP_OFFSET), new ServiceStatus(), listener))
         {
             watch.start();
-            Await.until("the last peer is read", () -> peerPositions.containsKey(2));
+            // A peer is asked again only after its answer has been taken.
+            Await.until("both peers are read", () -> askedCount.get() > 1 && peerPositions.containsKey(2));
 
             assertEquals(Map.of(2, 4096L), peerPositions);
         }
     }
 
-    private static StatusServer peer(final String restoreId)
+    @Test
+    void shouldBeConfirmedByOnePeerWhileTheOtherNeverAnswers() throws IOException
+    {
+        final ServiceStatus status = new ServiceStatus();
+        status.tickMarks().onEntry(4096, 7);
+
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+            StatusServer healthy = peer("", new AtomicInteger());
+            DivergenceMonitor watch = new DivergenceMonitor(
+                configuration(silent.getLocalPort() - HTTP_OFFSET, healthy.port() - HTTP_OFFSET), status, listener))
+        {
+            watch.start();
+            try (Socket request = silent.accept())
+            {
+                final PrintStream answer = new PrintStream(request.getOutputStream(), true, US_ASCII);
+                answer.print("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n");
+                watch.quorum().onJoined(4096);
+
+                // The trickle keeps the request from timing out.
+                Await.until("the confirmation", () ->
+                {
+                    answer.print(' ');
+                    return watch.isConfirmed();
+                });
+            }
+        }
+    }
+
+    private static StatusServer peer(final String restoreId, final AtomicInteger askedCount)
     {
         return new StatusServer("127.0.0.1", TestPorts.findBase() + HTTP_OFFSET, StatusServer.TEXT, () -> "")
             .page("/chain", StatusServer.TEXT, () -> "4096\n")
-            .page(NodeStorage.POSITIONS_PAGE, StatusServer.TEXT, () -> restoreId + "\n")
+            .page(ChainQuorum.PAGE, StatusServer.TEXT, () -> "4096 7\n")
+            .page(NodeStorage.POSITIONS_PAGE, StatusServer.TEXT, () -> restoreId + "\n" + askedCount.incrementAndGet())
             .start();
     }
 
