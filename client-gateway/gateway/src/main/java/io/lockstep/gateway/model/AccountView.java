@@ -129,7 +129,7 @@ public final class AccountView
     /** Whether this id may be that of a chain whose later orders the model lacks. */
     public boolean mayLackChain(final long orderId)
     {
-        return orders.chains.mayHaveEvicted(accountId, orderId) ||
+        return orders.chains.evicted().mayContain(orderId) ||
             null != money.missing() && orderId <= money.missing().orderId();
     }
 

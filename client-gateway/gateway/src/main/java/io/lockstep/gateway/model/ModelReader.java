@@ -71,7 +71,7 @@ public final class ModelReader
                 state.restoredEventSeq = image.value(0L);
                 if (image.hasMore())
                 {
-                    state.orders.chains.imageOfEvicted(image);
+                    state.orders.chains.evicted().image(image);
                 }
                 hasEnded = true;
                 if (!image.isSince(ModelWriter.SINCE_INTERNAL_MOVEMENTS))

@@ -83,7 +83,7 @@ public final class ModelWriter
             default ->
             {
                 image.value(model.eventSeq);
-                model.orders.chains.imageOfEvicted(image);
+                model.orders.chains.evicted().image(image);
             }
         }
         return Part.END != last;

@@ -232,7 +232,7 @@ final class OrderStore implements OrderListener
             market.imageOfPreventedMatches(image, preventedMatches.pool);
             if (image.isReading())
             {
-                chains.onLoaded(market.closedOrders().highestDroppedId());
+                chains.evicted().onUnknownUpTo(market.closedOrders().highestDroppedId());
             }
 
             return market;

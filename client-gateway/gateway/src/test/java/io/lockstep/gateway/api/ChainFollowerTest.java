@@ -128,7 +128,6 @@ class ChainFollowerTest
         assertEquals(404, http.signed("GET", "/api/v1/admin/order", "orderId=1", http.admin).statusCode());
         assertHas(cancel("1"), CLOSED, "order 1 was replaced before");
         assertHas(query("1&origClientOrderId=c1"), CANCELED);
-        // No evicted chain has so high an id.
         assertHas(query("5"), CANCELED);
     }
 
@@ -166,6 +165,23 @@ class ChainFollowerTest
             RestartedModel.reload(http.cluster.model);
             assertHas(query("5"), CANCELED);
             assertHas(query("1"), "\"code\":-1127");
+        }
+    }
+
+    @Test
+    void shouldStateTheStatusOfAReplacedOrderThatIsOlderThanAnEvictedChain() throws IOException
+    {
+        launch(false);
+        replaceWithoutChain(1);
+        fillChain(5);
+        closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS);
+        http.cluster.answer = this::report;
+
+        for (int start = 0; start < 2; start++)
+        {
+            assertHas(query("1"), CANCELED);
+            assertHas(query("5"), "\"code\":-1127");
+            RestartedModel.reload(http.cluster.model);
         }
     }
 

@@ -1,11 +1,8 @@
 package io.lockstep.gateway.model.order;
 
-import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
-import org.agrona.collections.Long2LongHashMap;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -18,9 +15,7 @@ public final class OrderChainIndex
     /** Only chains with a replacement. */
     private final KeyedSet<OrderView> latestByChain = new KeyedSet<>(OrderView::chainOrderId);
     private final Map<String, Alias> chainsByAlias = new LinkedHashMap<>();
-    private final Long2LongHashMap highestEvictedChainByAccount = new Long2LongHashMap(OrderView.NO_ORDER);
-    /** A model that 0.7.0 or earlier saved does not say which of the orders that it had evicted were of a chain. */
-    private long highestIdEvictedBeforeLoad;
+    private final EvictedChainSet evictedChains = new EvictedChainSet();
     private long lastEvictedEventSeq;
     private long highestOrderId;
 
@@ -54,33 +49,13 @@ public final class OrderChainIndex
         latestByChain.remove(order);
         if (order.chainOrderId() != order.orderId())
         {
-            highestEvictedChainByAccount.put(
-                order.accountId(), Math.max(order.chainOrderId(), highestEvictedChainByAccount.get(order.accountId())));
+            evictedChains.add(order.chainOrderId());
         }
     }
 
-    /** A loaded history lacks orders up to this id. */
-    public void onLoaded(final long highestEvictedOrderId)
+    public EvictedChainSet evicted()
     {
-        highestIdEvictedBeforeLoad = Math.max(highestIdEvictedBeforeLoad, highestEvictedOrderId);
-    }
-
-    /** Saves or loads which chains were evicted. A load replaces the coarser bound of {@link #onLoaded}. */
-    public void imageOfEvicted(final ModelSerializer image)
-    {
-        highestIdEvictedBeforeLoad = image.value(highestIdEvictedBeforeLoad);
-        image.each(new ArrayList<>(highestEvictedChainByAccount.keySet()), 0L, (known) ->
-        {
-            final long accountId = image.value(known.longValue());
-            highestEvictedChainByAccount.put(accountId, image.value(highestEvictedChainByAccount.get(accountId)));
-            return accountId;
-        });
-    }
-
-    /** False if no evicted order of the account has continued a chain with this id. */
-    public boolean mayHaveEvicted(final long accountId, final long chainOrderId)
-    {
-        return chainOrderId <= Math.max(highestIdEvictedBeforeLoad, highestEvictedChainByAccount.get(accountId));
+        return evictedChains;
     }
 
     /** Ids rise, so every order up to this one has been placed. */

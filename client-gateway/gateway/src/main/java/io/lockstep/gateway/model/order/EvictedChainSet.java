@@ -1,0 +1,56 @@
+package io.lockstep.gateway.model.order;
+
+import io.lockstep.gateway.model.file.ModelSerializer;
+import org.agrona.collections.LongArrayQueue;
+import org.agrona.collections.LongHashSet;
+
+/**
+ * The ids of the chains of which the model has evicted a replacement. It is exact for the latest chains, and errs
+ * towards a chain for older ids. Not thread-safe.
+ */
+public final class EvictedChainSet
+{
+    /** The core remembers 262,144 closed orders, and a chain closes at least two. */
+    static final int CAPACITY = 131_072;
+
+    private final LongHashSet ids = new LongHashSet();
+    private final LongArrayQueue evictionOrder = new LongArrayQueue();
+    private long highestUnknownId;
+
+    void add(final long chainOrderId)
+    {
+        if (ids.add(chainOrderId))
+        {
+            evictionOrder.addLong(chainOrderId);
+        }
+        if (ids.size() > CAPACITY)
+        {
+            final long oldest = evictionOrder.pollLong();
+            ids.remove(oldest);
+            onUnknownUpTo(oldest);
+        }
+    }
+
+    /** A model that 0.7.0 or earlier saved does not say which of its evicted orders were of a chain. */
+    public void onUnknownUpTo(final long orderId)
+    {
+        highestUnknownId = Math.max(highestUnknownId, orderId);
+    }
+
+    /** False if no evicted order has continued a chain with this id. */
+    public boolean mayContain(final long chainOrderId)
+    {
+        return chainOrderId <= highestUnknownId || ids.contains(chainOrderId);
+    }
+
+    /** Saves or loads the set. A load replaces the coarser bound of {@link #onUnknownUpTo}. */
+    public void image(final ModelSerializer image)
+    {
+        highestUnknownId = image.value(highestUnknownId);
+        image.each(evictionOrder, 0L, (known) -> image.value(known.longValue()));
+        if (image.isReading())
+        {
+            ids.addAll(evictionOrder);
+        }
+    }
+}
