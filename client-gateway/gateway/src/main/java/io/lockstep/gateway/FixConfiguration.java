@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
  *
  * @param ports of the kinds that are served; empty if FIX is off.
  * @param certificateFile null without TLS.
- * @param followsChains whether the other APIs take a chain's OrderID for its latest order. Some rejects then wait for
- *     the read model, so a release's defaults alone do not turn it on for a gateway without FIX.
+ * @param keepsOrderId whether a chain has one OrderID. The other APIs then take it for the chain's latest order, also
+ *     on a gateway without a FIX port, because another gateway may have one.
  */
 record FixConfiguration(
     String hosts,
@@ -32,7 +32,6 @@ record FixConfiguration(
     FixLimits limits,
     boolean rejectsContradictions,
     boolean keepsOrderId,
-    boolean followsChains,
     boolean sharesLogons)
 {
     /** The configuration keys. */
@@ -104,9 +103,7 @@ record FixConfiguration(
                 new FixLimits(
                     values.getInt(maxSessions), values.getInt(reservedSessions), values.getInt(maxSessionsPerAccount),
                     values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)),
-                "reject".equals(values.get(contradictions)), values.get(keepsOrderId),
-                values.get(keepsOrderId) && (!served.isEmpty() || values.isSet(keepsOrderId)),
-                values.get(sharesLogons));
+                "reject".equals(values.get(contradictions)), values.get(keepsOrderId), values.get(sharesLogons));
             // Refusing the Logon would be too late: the client has sent its password by then.
             if (!served.isEmpty() && null == configuration.certificateFile() &&
                 !Arrays.stream(configuration.hosts().split(",")).allMatch(Keys::isLoopback))

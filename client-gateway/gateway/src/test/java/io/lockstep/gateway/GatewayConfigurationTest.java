@@ -118,17 +118,18 @@ class GatewayConfigurationTest
 
     @ParameterizedTest
     @CsvSource({
-        "defaults=0.7, false",
-        "defaults=0.8, false",
+        "defaults=0.6, false",
+        "defaults=0.7, true",
+        "defaults=0.8, true",
         "defaults=0.8 fix.order.entry.port=9000, true",
         "defaults=0.8 fix.order.entry.port=9000 fix.replace.keeps.order.id=false, false",
         "fix.order.entry.port=9000, false",
         "fix.replace.keeps.order.id=true, true"})
-    void shouldFollowChainsOnlyWithFixOrTheKeyItself(final String lines, final boolean followsChains)
+    void shouldFollowChainsWithOrWithoutAFixPort(final String lines, final boolean followsChains)
         throws IOException
     {
         properties.load(new StringReader(lines.replace(' ', '\n')));
-        assertEquals(followsChains, new GatewayConfiguration(properties).fix().followsChains());
+        assertEquals(followsChains, new GatewayConfiguration(properties).fix().keepsOrderId());
     }
 
     /** A dash stands for a start of release 0.7.0, which leaves only its model. */
