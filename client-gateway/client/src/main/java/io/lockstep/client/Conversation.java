@@ -49,6 +49,7 @@ final class Conversation implements ClusterTransport.Receiver
     private final long resendIntervalNs;
     private final boolean cancelsOnDisconnect;
     private final PendingCommands pending;
+    private final OrderPacer pacer = new OrderPacer();
     private final AttributionEncoder attribution = new AttributionEncoder();
     private final RequestKeyEncoder requestKey = new RequestKeyEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -67,6 +68,9 @@ final class Conversation implements ClusterTransport.Receiver
     private long nextCorrelationId;
     private long lastOrderTimeNs;
     private long resendCount;
+    private long polledNs;
+    private long lastAnswerNs;
+    private long highestAnsweredId;
 
     Conversation(final ExchangeClient.Context context)
     {
@@ -76,6 +80,8 @@ final class Conversation implements ClusterTransport.Receiver
         this.nextCorrelationId = context.firstCorrelationId();
         this.cancelsOnDisconnect = context.cancelOnDisconnect();
         this.pending = new PendingCommands(context.maxInFlight(), context.orderWindow());
+        polledNs = context.nanoClock().nanoTime();
+        lastAnswerNs = polledNs;
     }
 
     void attach(final ClusterTransport clusterTransport, final ReplyRouter replyRouter)
@@ -190,11 +196,17 @@ final class Conversation implements ClusterTransport.Receiver
     private long sendInWindow(
         final int templateId, final int length, final long accountId, final boolean isExclusive)
     {
-        if (pending.isOrderWindowFull(accountId))
+        if (pending.isOrderWindowFull(accountId) || isPaced(templateId))
         {
             return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
         }
         return send(templateId, length, accountId, isExclusive);
+    }
+
+    private boolean isPaced(final int templateId)
+    {
+        return pending.size() >= OrderPacer.MIN_WINDOW && placesOrder(templateId) &&
+            !pacer.admits(pending.size(), pending.firstSentNs(pending.head()), polledNs);
     }
 
     private long send(final int templateId, final int length, final long orderAccountId, final boolean isExclusive)
@@ -237,6 +249,7 @@ final class Conversation implements ClusterTransport.Receiver
     int poll()
     {
         final long nowNs = context.nanoClock().nanoTime();
+        polledNs = nowNs;
         int workCount = transport.poll(nowNs) + router.poll(nowNs);
         if (PendingCommands.NULL_SLOT != pending.head())
         {
@@ -454,12 +467,15 @@ final class Conversation implements ClusterTransport.Receiver
      */
     private boolean isStaleOrder()
     {
-        final int templateId = commandResult.refTemplateId();
-        return RejectCode.STALE_REQUEST == commandResult.code() &&
-            (NewOrderDecoder.TEMPLATE_ID == templateId || NewOrderAgainDecoder.TEMPLATE_ID == templateId ||
+        return RejectCode.STALE_REQUEST == commandResult.code() && placesOrder(commandResult.refTemplateId());
+    }
+
+    private static boolean placesOrder(final int templateId)
+    {
+        return NewOrderDecoder.TEMPLATE_ID == templateId || NewOrderAgainDecoder.TEMPLATE_ID == templateId ||
             NewOrderListDecoder.TEMPLATE_ID == templateId || NewLinkedOrdersDecoder.TEMPLATE_ID == templateId ||
             NewTrailingStopDecoder.TEMPLATE_ID == templateId || ReplaceQuotesDecoder.TEMPLATE_ID == templateId ||
-            ReplaceOrderDecoder.TEMPLATE_ID == templateId || MoveOrderDecoder.TEMPLATE_ID == templateId);
+            ReplaceOrderDecoder.TEMPLATE_ID == templateId || MoveOrderDecoder.TEMPLATE_ID == templateId;
     }
 
     /**
@@ -488,6 +504,9 @@ final class Conversation implements ClusterTransport.Receiver
             {
                 remember(correlationId);
             }
+            pacer.onAnswer(pending.firstSentNs(slot), polledNs);
+            lastAnswerNs = polledNs;
+            highestAnsweredId = Math.max(highestAnsweredId, correlationId);
             pending.remove(slot);
         }
         return true;
@@ -521,7 +540,7 @@ final class Conversation implements ClusterTransport.Receiver
         {
             // The list is ordered by first send, so the scan stops at the first command that is too recent.
             for (int slot = pending.head();
-                PendingCommands.NULL_SLOT != slot && nowNs - pending.firstSentNs(slot) >= resendIntervalNs;
+                PendingCommands.NULL_SLOT != slot && mayBeLost(slot, nowNs);
                 slot = pending.next(slot))
             {
                 if (nowNs - pending.resendAtNs(slot) >= 0)
@@ -535,6 +554,13 @@ final class Conversation implements ClusterTransport.Receiver
             }
         }
         return count;
+    }
+
+    /** The exchange answers in order. While it answers earlier commands, a copy would only lengthen its queue. */
+    private boolean mayBeLost(final int slot, final long nowNs)
+    {
+        return nowNs - pending.firstSentNs(slot) >= resendIntervalNs &&
+            (pending.correlationId(slot) < highestAnsweredId || nowNs - lastAnswerNs >= resendIntervalNs);
     }
 
     private boolean resend(final int slot, final long nowNs)

@@ -38,7 +38,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     /**
      * The command was not sent; poll and retry. The connection, the table of pending commands or the account's order
      * window ({@link Context#orderWindow(int)}) is full, or an earlier command that must not be overtaken still awaits
-     * its response.
+     * its response. New orders are also held back while the exchange answers late; cancels are not.
      */
     public static final long BACK_PRESSURED = -1;
     /** The command was not sent, because there is currently no session or no leader; poll and retry. */
@@ -330,7 +330,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 
         /**
          * Sets the delay before a command without a response is resent. The delay doubles with each resend, up to eight
-         * times this value. Default: 1 s.
+         * times this value. A command is not resent while earlier ones are still being answered. Default: 1 s.
          */
         public Context resendIntervalNs(final long resendIntervalNs)
         {

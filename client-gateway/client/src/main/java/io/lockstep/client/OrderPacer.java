@@ -1,0 +1,75 @@
+package io.lockstep.client;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Bounds a client's commands in flight by time, once the exchange answers late. A count cannot do that, because the
+ * exchange's rate for one client depends on all others. Without a bound, the client's cancels would wait behind its
+ * orders, and these would time out with unknown outcomes.
+ * <p>
+ * The window is the number of answers in the last interval. Not thread-safe; allocation-free.
+ */
+final class OrderPacer
+{
+    /** So few commands in flight are never held back. */
+    static final int MIN_WINDOW = 256;
+
+    private static final long LATE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TARGET_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Pacing removes the lateness that began it. So it ends only when it has held nothing back for this long. */
+    private static final long CALM_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The shortest time to an answer. It keeps a distant client's window from shrinking. */
+    private long roundTripNs;
+    private boolean hasAnswer;
+    private long intervalStartNs;
+    private int answerCount;
+    private int previousAnswerCount;
+    private boolean isPacing;
+    private long lastOverloadNs;
+
+    void onAnswer(final long sentNs, final long nowNs)
+    {
+        final long latencyNs = Math.max(0, nowNs - sentNs);
+        roundTripNs = hasAnswer ? Math.min(roundTripNs, latencyNs) : Math.min(latencyNs, LATE_NS);
+        hasAnswer = true;
+        advance(nowNs);
+        answerCount++;
+    }
+
+    /** @param oldestSentNs when the oldest command in flight was first sent. */
+    boolean admits(final int inFlight, final long oldestSentNs, final long nowNs)
+    {
+        if (nowNs - oldestSentNs > LATE_NS + 2 * roundTripNs)
+        {
+            isPacing = true;
+            lastOverloadNs = nowNs;
+        }
+        isPacing &= nowNs - lastOverloadNs < CALM_NS;
+        if (!isPacing)
+        {
+            return true;
+        }
+
+        advance(nowNs);
+        final boolean isAdmitted = inFlight < Math.max(MIN_WINDOW, Math.max(previousAnswerCount, answerCount));
+        if (!isAdmitted)
+        {
+            lastOverloadNs = nowNs;
+        }
+        return isAdmitted;
+    }
+
+    private void advance(final long nowNs)
+    {
+        final long intervalNs = TARGET_WAIT_NS + 2 * roundTripNs;
+        final long elapsedNs = nowNs - intervalStartNs;
+        // The clock's origin is arbitrary, so the first difference may be negative.
+        if (elapsedNs >= intervalNs || elapsedNs < -intervalNs)
+        {
+            previousAnswerCount = elapsedNs < 2 * intervalNs ? answerCount : 0;
+            answerCount = 0;
+            intervalStartNs = nowNs;
+        }
+    }
+}
