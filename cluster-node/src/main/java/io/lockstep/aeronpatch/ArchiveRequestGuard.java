@@ -7,6 +7,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.AuthConnectRequestDecoder;
 import io.aeron.archive.codecs.BoundedReplayRequestDecoder;
+import io.aeron.archive.codecs.ConnectRequestDecoder;
 import io.aeron.archive.codecs.MessageHeaderDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestEncoder;
@@ -37,6 +38,7 @@ import java.util.function.Predicate;
  * for proof of sender.</li>
  * <li>A reader stops only its own replays.</li>
  * <li>Readers cannot use up the replays, because elections, catch-ups and snapshots need them too.</li>
+ * <li>The node chooses the buffers for its responses, and for a reader's replays.</li>
  * <li>A node truncates, and replays of its log, only what its {@link Policies} permit.</li>
  * </ul>
  */
@@ -58,6 +60,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
     private Archive.Context context;
     private int maxReplays;
     private boolean areArgumentsAllowed;
+    private boolean isFromNode;
 
     /** Decides on a request of a node, by the recording and the position that it names. */
     public interface PositionPolicy
@@ -116,6 +119,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
         final UnsafeBuffer request = new UnsafeBuffer(new byte[length + BoundedReplayRequestDecoder.BLOCK_LENGTH]);
         request.putBytes(0, buffer, offset, length);
         context.maxConcurrentReplays(maxReplays);
+        isFromNode = false;
         try
         {
             areArgumentsAllowed = AuthConnectRequestDecoder.TEMPLATE_ID != header.wrap(request, 0).templateId() &&
@@ -125,7 +129,25 @@ public final class ArchiveRequestGuard implements AuthorisationService
         {
             throw Reflection.unreachable(ex);
         }
-        adapter.onFragment(request, 0, length, frame);
+        if (hasClientChannel())
+        {
+            final DirectBuffer filtered = ReplyChannelFilter.filterRequest(request, 0, length);
+            adapter.onFragment(filtered, 0, filtered.capacity(), frame);
+        }
+        else
+        {
+            adapter.onFragment(request, 0, length, frame);
+        }
+    }
+
+    private boolean hasClientChannel()
+    {
+        return switch (header.templateId())
+        {
+            case ConnectRequestDecoder.TEMPLATE_ID, AuthConnectRequestDecoder.TEMPLATE_ID -> true;
+            case ReplayRequestDecoder.TEMPLATE_ID, BoundedReplayRequestDecoder.TEMPLATE_ID -> !isFromNode;
+            default -> false;
+        };
     }
 
     private boolean check(final UnsafeBuffer request, final Image sender) throws ReflectiveOperationException
@@ -144,7 +166,8 @@ public final class ArchiveRequestGuard implements AuthorisationService
             return false;
         }
         final Object session = Reflection.read(info, "controlSession");
-        if (isNode.test((byte[])Reflection.read(session, "encodedPrincipal")))
+        isFromNode = isNode.test((byte[])Reflection.read(session, "encodedPrincipal"));
+        if (isFromNode)
         {
             context.maxConcurrentReplays(maxReplays + RESERVED_CHECKS + RESERVED_REPLAYS);
             return checkNode(request);

@@ -184,6 +184,8 @@ public final class ExchangeNode implements AutoCloseable
         contexts.consensusTasks().runAfterEachCycle(new CatchUpTracker(
             context.electionStateCounter()::get, context.commitPositionCounter()::get, divergenceMonitor.quorum()));
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
+        // Only the exchange's service publishes its position.
+        contexts.guardIngress(consensusModule, hasChain ? status::logPosition : () -> Long.MAX_VALUE);
         container = contexts.launchContainer(service);
     }
 

@@ -16,11 +16,14 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.CanvassPositionLimiter;
+import io.lockstep.aeronpatch.ClientRequestInterceptor;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.DatagramLengthFilter;
 import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.aeronpatch.DriverTimeoutExtender;
 import io.lockstep.aeronpatch.ErrorClassifier;
+import io.lockstep.aeronpatch.ImageMemoryLimiter;
+import io.lockstep.aeronpatch.LogPositionReader;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.SetupFrameResender;
@@ -71,6 +74,8 @@ final class NodeContexts implements StorageContext
      * of the shared memory remains for live streams and sessions.
      */
     private static final long SHARED_BYTES_PER_REPLAY = 64L << 20;
+    /** Clients that send with large terms share this fraction of the shared memory. */
+    private static final int LARGE_IMAGES_DIVISOR = 4;
     private static final int MIN_REPLAYS = 8;
     private static final int MAX_REPLAYS = 40;
     private static final int ERROR_BUFFER_LENGTH = 1024 * 1024;
@@ -174,11 +179,22 @@ final class NodeContexts implements StorageContext
             .ipcTermBufferLength(IPC_TERM_LENGTH)
             .publicationTermBufferLength(PUBLICATION_TERM_LENGTH)
             .termBufferSparseFile(true)
+            .congestControlSupplier(new ImageMemoryLimiter(sharedMemoryBytes() / LARGE_IMAGES_DIVISOR))
             .spiesSimulateConnection(true)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramLengthFilter(
                 channel, dispatcher, status, ctx, wakeupGroup, new CanvassPositionLimiter(this::termEnd)))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);
+    }
+
+    private long sharedMemoryBytes()
+    {
+        File existing = aeronDir.getAbsoluteFile();
+        while (!existing.exists())
+        {
+            existing = existing.getParentFile();
+        }
+        return existing.getTotalSpace();
     }
 
     private boolean isDedicated()
@@ -228,7 +244,7 @@ final class NodeContexts implements StorageContext
             .catalogFileSyncLevel(configuration.profile().fileSyncLevel())
             .recordingEventsEnabled(false)
             .segmentFileLength(SEGMENT_LENGTH)
-            .maxConcurrentReplays(maxReplays(aeronDir.getAbsoluteFile().getParentFile().getTotalSpace()))
+            .maxConcurrentReplays(maxReplays(sharedMemoryBytes()))
             .connectTimeoutNs(archiveTimeoutNs())
             .errorBufferLength(ERROR_BUFFER_LENGTH)
             // Disables the archive's check for low disk space, because Aeron stops the node when that check rejects a
@@ -302,6 +318,17 @@ final class NodeContexts implements StorageContext
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;
+    }
+
+    /** Call it before the service container is launched. */
+    void guardIngress(final ConsensusModule consensusModule, final LongSupplier appliedPosition)
+    {
+        final IngressFlowController flow = new IngressFlowController(
+            new LogPositionReader(consensusModule)::appendedPosition,
+            consensusModule.context().commitPositionCounter()::getPlain, appliedPosition, System::nanoTime);
+        ClientRequestInterceptor.install(consensusModule, flow);
+        consensusTasks.runAfterEachCycle(flow);
+        wakeups.pollWhile(flow::hasHeld);
     }
 
     ClusteredServiceContainer.Context container(final ClusteredService service)

@@ -19,6 +19,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Defines which of a node's threads wakes which. Each wakes only its successors on a command's path, because a needless
@@ -52,6 +53,7 @@ final class NodeWakeups
     private final GroupCommitPacer pacer;
     /** Null until the consensus module has been launched. */
     private volatile LogPositionReader log;
+    private volatile BooleanSupplier holdsCommand = () -> false;
     private volatile boolean isLeader;
     private volatile boolean hasReplays;
     /** The counter of the archive's position in the log, if it is known. */
@@ -115,6 +117,12 @@ final class NodeWakeups
         log = new LogPositionReader(consensusModule);
     }
 
+    /** The consensus module sleeps only briefly while it holds a command back. */
+    void pollWhile(final BooleanSupplier holdsCommand)
+    {
+        this.holdsCommand = holdsCommand;
+    }
+
     private void onConsensusWork(final ConsensusModule.Context context)
     {
         final boolean leads = Cluster.Role.LEADER.code() == context.clusterNodeRoleCounter().get();
@@ -162,6 +170,10 @@ final class NodeWakeups
     private long consensusTimeoutNs(final ConsensusModule.Context context)
     {
         pollDuringElection(context);
+        if (holdsCommand.getAsBoolean())
+        {
+            return RETRY_NS;
+        }
         return isLeader ?
             Math.max(MIN_TIMER_SLEEP_NS, timers.deadline() - context.clusterClock().time()) : Long.MAX_VALUE;
     }

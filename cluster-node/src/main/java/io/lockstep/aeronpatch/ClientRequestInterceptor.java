@@ -1,0 +1,91 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.ControlledFragmentAssembler;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.BackupQueryDecoder;
+import io.aeron.cluster.codecs.HeartbeatRequestDecoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
+import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.Header;
+import org.agrona.DirectBuffer;
+
+import java.lang.reflect.Field;
+
+/**
+ * Reads the requests of clients before the consensus module does, on that module's thread. It filters their reply
+ * channels, and leaves a command in its sender's buffer until it is admitted to the log.
+ */
+public final class ClientRequestInterceptor
+{
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ControlledFragmentHandler ingress;
+    private final Admission admission;
+
+    /** Decides when a command enters the log. A command that is not admitted is offered again. */
+    public interface Admission
+    {
+        /** @param imageId identifies the sender's connection. */
+        boolean admit(int imageId, int length);
+    }
+
+    private ClientRequestInterceptor(final ControlledFragmentHandler ingress, final Admission admission)
+    {
+        this.ingress = ingress;
+        this.admission = admission;
+    }
+
+    /** Call it before the service container is launched, because the consensus module polls from then on. */
+    public static void install(final ConsensusModule consensusModule, final Admission admission)
+    {
+        try
+        {
+            final Object agent = Reflection.read(consensusModule, "conductor");
+            final Object adapter = Reflection.read(agent, "ingressAdapter");
+            final Field assembler = Reflection.field(adapter.getClass(), "udpFragmentAssembler");
+            final ControlledFragmentHandler ingress = ((ControlledFragmentAssembler)assembler.get(adapter)).delegate();
+            final ClientRequestInterceptor interceptor = new ClientRequestInterceptor(ingress, admission);
+            assembler.set(adapter, new ControlledFragmentAssembler(interceptor::onIngress));
+
+            ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->
+            {
+                if (interceptor.isQuery(buffer, offset))
+                {
+                    final DirectBuffer query = ReplyChannelFilter.filterRequest(buffer, offset, length);
+                    next.onFragment(query, 0, query.capacity(), frame);
+                }
+                else
+                {
+                    next.onFragment(buffer, offset, length, frame);
+                }
+            });
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw Reflection.unreachable(ex);
+        }
+    }
+
+    private ControlledFragmentHandler.Action onIngress(
+        final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    {
+        final int templateId = header.wrap(buffer, offset).templateId();
+        if (SessionMessageHeaderDecoder.TEMPLATE_ID == templateId && !admission.admit(frame.sessionId(), length))
+        {
+            return ControlledFragmentHandler.Action.ABORT;
+        }
+        if (SessionConnectRequestDecoder.TEMPLATE_ID == templateId)
+        {
+            final DirectBuffer request = ReplyChannelFilter.filterRequest(buffer, offset, length);
+            return ingress.onFragment(request, 0, request.capacity(), frame);
+        }
+        return ingress.onFragment(buffer, offset, length, frame);
+    }
+
+    private boolean isQuery(final DirectBuffer buffer, final int offset)
+    {
+        final int templateId = header.wrap(buffer, offset).templateId();
+        return BackupQueryDecoder.TEMPLATE_ID == templateId || HeartbeatRequestDecoder.TEMPLATE_ID == templateId;
+    }
+}

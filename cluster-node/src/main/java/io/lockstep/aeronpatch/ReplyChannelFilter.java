@@ -1,0 +1,133 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.ChannelUri;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.SystemUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+import static io.aeron.CommonContext.ALIAS_PARAM_NAME;
+import static io.aeron.CommonContext.ENDPOINT_PARAM_NAME;
+import static io.aeron.CommonContext.EOS_PARAM_NAME;
+import static io.aeron.CommonContext.FLOW_CONTROL_PARAM_NAME;
+import static io.aeron.CommonContext.GROUP_PARAM_NAME;
+import static io.aeron.CommonContext.GROUP_TAG_PARAM_NAME;
+import static io.aeron.CommonContext.INTERFACE_PARAM_NAME;
+import static io.aeron.CommonContext.LINGER_PARAM_NAME;
+import static io.aeron.CommonContext.MDC_CONTROL_MODE_PARAM_NAME;
+import static io.aeron.CommonContext.MDC_CONTROL_PARAM_NAME;
+import static io.aeron.CommonContext.MTU_LENGTH_PARAM_NAME;
+import static io.aeron.CommonContext.RESPONSE_CORRELATION_ID_PARAM_NAME;
+import static io.aeron.CommonContext.RESPONSE_ENDPOINT_PARAM_NAME;
+import static io.aeron.CommonContext.SESSION_ID_PARAM_NAME;
+import static io.aeron.CommonContext.STREAM_ID_PARAM_NAME;
+import static io.aeron.CommonContext.TERM_LENGTH_PARAM_NAME;
+import static io.aeron.CommonContext.TTL_PARAM_NAME;
+
+/**
+ * Reduces the channel on which a request wants its replies to an address. Aeron would create the publication as the
+ * client wrote it, before it authenticates that client. A few large buffers would exhaust the node's shared memory.
+ */
+final class ReplyChannelFilter
+{
+    static final int MAX_TERM_LENGTH = 1024 * 1024;
+
+    /** A request may omit the lengths of its last fields, which its decoder then reads from the padding. */
+    private static final int PADDING = 32;
+    /** A lingering publication keeps its buffers. This is Aeron's default. */
+    private static final long MAX_LINGER_NS = TimeUnit.SECONDS.toNanos(5);
+    /** They say how the client is reached, and cost the node no memory. */
+    private static final Set<String> ADDRESSING = Set.of(
+        ENDPOINT_PARAM_NAME, INTERFACE_PARAM_NAME, MDC_CONTROL_PARAM_NAME, MDC_CONTROL_MODE_PARAM_NAME, TTL_PARAM_NAME,
+        RESPONSE_CORRELATION_ID_PARAM_NAME, RESPONSE_ENDPOINT_PARAM_NAME, STREAM_ID_PARAM_NAME, ALIAS_PARAM_NAME,
+        FLOW_CONTROL_PARAM_NAME, GROUP_PARAM_NAME, GROUP_TAG_PARAM_NAME, EOS_PARAM_NAME, MTU_LENGTH_PARAM_NAME);
+
+    private ReplyChannelFilter()
+    {
+    }
+
+    /**
+     * Copies a request of Aeron Cluster or Aeron Archive whose first field of variable length is a reply channel.
+     *
+     * @throws IndexOutOfBoundsException if that field exceeds the request.
+     */
+    static UnsafeBuffer filterRequest(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final UnsafeBuffer request = new UnsafeBuffer(new byte[length + PADDING]);
+        request.putBytes(0, buffer, offset, length);
+        final int lengthOffset =
+            MessageHeaderDecoder.ENCODED_LENGTH + new MessageHeaderDecoder().wrap(request, 0).blockLength();
+        final int askedLength = request.getInt(lengthOffset, ByteOrder.LITTLE_ENDIAN);
+        final int begin = lengthOffset + Integer.BYTES;
+        if (askedLength < 0 || askedLength > request.capacity() - begin)
+        {
+            throw new IndexOutOfBoundsException("reply channel of length " + askedLength + " in " + length + " bytes");
+        }
+        final byte[] channel =
+            filter(request.getStringWithoutLengthAscii(begin, askedLength)).getBytes(StandardCharsets.US_ASCII);
+
+        final int restLength = request.capacity() - begin - askedLength;
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[begin + channel.length + restLength]);
+        copy.putBytes(0, request, 0, lengthOffset);
+        copy.putInt(lengthOffset, channel.length, ByteOrder.LITTLE_ENDIAN);
+        copy.putBytes(begin, channel);
+        copy.putBytes(begin + channel.length, request, begin + askedLength, restLength);
+        return copy;
+    }
+
+    /** A channel that is no URI stays as it is, so that Aeron rejects it in its own words. */
+    static String filter(final String channel)
+    {
+        final ChannelUri uri;
+        try
+        {
+            uri = ChannelUri.parse(channel);
+        }
+        catch (final IllegalArgumentException | IllegalStateException ex)
+        {
+            return channel;
+        }
+
+        final Map<String, String> asked = new HashMap<>();
+        uri.forEachParameter(asked::put);
+        asked.forEach((name, value) ->
+        {
+            if (!isAllowed(name, value))
+            {
+                uri.remove(name);
+            }
+        });
+        if (asked.containsKey(TERM_LENGTH_PARAM_NAME) && !uri.containsKey(TERM_LENGTH_PARAM_NAME))
+        {
+            uri.put(TERM_LENGTH_PARAM_NAME, Integer.toString(MAX_TERM_LENGTH));
+        }
+        return asked.keySet().stream().allMatch((name) -> asked.get(name).equals(uri.get(name))) ?
+            channel : uri.toString();
+    }
+
+    private static boolean isAllowed(final String name, final String value)
+    {
+        try
+        {
+            return switch (name)
+            {
+                case TERM_LENGTH_PARAM_NAME -> SystemUtil.parseSize(name, value) <= MAX_TERM_LENGTH;
+                case LINGER_PARAM_NAME -> SystemUtil.parseDuration(name, value) <= MAX_LINGER_NS;
+                // A tag could name one of the node's own publications.
+                case SESSION_ID_PARAM_NAME -> !ChannelUri.isTagged(value);
+                default -> ADDRESSING.contains(name);
+            };
+        }
+        catch (final IllegalArgumentException | IndexOutOfBoundsException ex)
+        {
+            return false;
+        }
+    }
+}
