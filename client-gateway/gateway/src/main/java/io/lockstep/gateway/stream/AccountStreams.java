@@ -121,6 +121,11 @@ final class AccountStreams
 
     void onCommandEnd()
     {
+        if (stopReports.isEmpty() && lists.isEmpty() && movements.isEmpty() && changedAssets.isEmpty())
+        {
+            lastQuoteFill = null;
+            return;
+        }
         final ReferenceData data = model.referenceData();
         stopReports.forEach(ExecutionReport::onCommandEnd);
         lists.forEach((status) -> publish(status, data));

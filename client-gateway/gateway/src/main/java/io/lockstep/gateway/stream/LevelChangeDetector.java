@@ -33,21 +33,13 @@ final class LevelChangeDetector
         }
     }
 
-    /** At the end of a command, adds the changed levels to {@code changes}. Returns whether there were any. */
-    boolean moveTo(final LevelChanges changes)
-    {
-        final List<LevelChange> taken = take();
-        taken.forEach((change) -> changes.add(change.side(), change.price()));
-        return !taken.isEmpty();
-    }
-
     /** Returns the levels that differ from what they were at the last call, in no order. */
     List<LevelChange> take()
     {
         final List<LevelChange> changes = new ArrayList<>();
         collect(Side.BUY, bids, changes);
         collect(Side.SELL, asks, changes);
-        // Allocate new maps. A cleared HashMap keeps its capacity, so after one large command every later command would
+        // Allocate new maps. A cleared HashMap keeps its capacity, so after one busy interval every later one would
         // iterate over a large table.
         bids = new HashMap<>();
         asks = new HashMap<>();

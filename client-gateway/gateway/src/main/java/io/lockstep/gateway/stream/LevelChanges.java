@@ -5,11 +5,12 @@ import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
+import org.agrona.collections.LongHashSet;
 
 import java.io.IOException;
-import java.util.Collections;
-import java.util.Map;
-import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * The price levels that changed since the last depth update. Updates are gapless: each starts right after the last
@@ -18,10 +19,12 @@ import java.util.TreeSet;
  */
 final class LevelChanges
 {
-    /** Sorted best price first. */
-    private final Map<Side, TreeSet<Long>> prices = Map.of(
-        Side.BUY, new TreeSet<>(Collections.reverseOrder()), Side.SELL, new TreeSet<>());
+    private static final int MAX_KEPT_CAPACITY = 4_096;
+
     private final BookView book;
+    /** Unsorted, because most updates have no subscriber. */
+    private LongHashSet bids = new LongHashSet(0);
+    private LongHashSet asks = new LongHashSet(0);
     private long lastUpdateId;
 
     LevelChanges(final BookView book)
@@ -32,17 +35,18 @@ final class LevelChanges
 
     void add(final Side side, final long price)
     {
-        prices.get(side).add(price);
+        (Side.BUY == side ? bids : asks).add(price);
     }
 
     void addAll(final LevelChanges changes)
     {
-        prices.forEach((side, own) -> own.addAll(changes.prices.get(side)));
+        bids.addAll(changes.bids);
+        asks.addAll(changes.asks);
     }
 
     boolean isEmpty()
     {
-        return prices.get(Side.BUY).isEmpty() && prices.get(Side.SELL).isEmpty();
+        return bids.isEmpty() && asks.isEmpty();
     }
 
     /** Writes the current quantity at each changed price. */
@@ -53,7 +57,7 @@ final class LevelChanges
         for (final Side side : new Side[]{Side.BUY, Side.SELL})
         {
             json.writeArrayFieldStart(Side.BUY == side ? "b" : "a");
-            for (final long price : prices.get(side))
+            for (final long price : bestFirst(side))
             {
                 final String[] level = {Decimals.toText(price, instrument.priceScale()),
                     Decimals.toText(book.quantity(side, price), instrument.quantityScale())};
@@ -63,10 +67,24 @@ final class LevelChanges
         }
     }
 
+    private List<Long> bestFirst(final Side side)
+    {
+        final List<Long> prices = new ArrayList<>(Side.BUY == side ? bids : asks);
+        prices.sort(Side.BUY == side ? Comparator.reverseOrder() : Comparator.naturalOrder());
+        return prices;
+    }
+
     /** Starts the next update at the book's current state. */
     void clear()
     {
-        prices.values().forEach(TreeSet::clear);
+        bids = cleared(bids);
+        asks = cleared(asks);
         lastUpdateId = book.lastUpdateId();
+    }
+
+    private static LongHashSet cleared(final LongHashSet prices)
+    {
+        prices.clear();
+        return prices.capacity() > MAX_KEPT_CAPACITY ? new LongHashSet(0) : prices;
     }
 }

@@ -26,7 +26,8 @@ final class MarketStreams
     private final List<List<Topic>> fastDepths;
     private final List<List<Topic>> slowDepths;
     private final SnapshotStreams snapshots;
-    private final LevelChangeDetector levelsBefore;
+    private final LevelDeltaCounter bidDeltas;
+    private final LevelDeltaCounter askDeltas;
     private final LevelChanges fastChanges;
     private final LevelChanges slowChanges;
     private final MarketWatchPublisher watches;
@@ -35,6 +36,7 @@ final class MarketStreams
     private AggregateTrade openAggregate;
     private BestPrices lastBestPrices;
     private long lastReferencePrice;
+    private boolean isInCommand;
 
     MarketStreams(
         final Instrument instrument,
@@ -55,8 +57,9 @@ final class MarketStreams
         this.slowDepths =
             List.of(topics(hub, StreamKindParser.DEPTH), topics(hub, StreamKindParser.DEPTH + StreamKindParser.SLOW));
         this.snapshots = new SnapshotStreams(instrument, book, outbox);
-        this.levelsBefore = new LevelChangeDetector(book);
         this.fastChanges = new LevelChanges(book);
+        this.bidDeltas = new LevelDeltaCounter(Side.BUY, fastChanges);
+        this.askDeltas = new LevelDeltaCounter(Side.SELL, fastChanges);
         this.slowChanges = new LevelChanges(book);
         this.watches = new MarketWatchPublisher(book);
         book.trades(1).forEach((trade) -> lastAggregateId = trade.tradeId());
@@ -78,9 +81,17 @@ final class MarketStreams
         snapshots.open(kind, topics);
     }
 
+    /** Returns true at the first call of a command. */
+    boolean joinCommand()
+    {
+        final boolean isFirst = !isInCommand;
+        isInCommand = true;
+        return isFirst;
+    }
+
     void onLevel(final Side side, final long price, final long quantityDelta)
     {
-        levelsBefore.add(side, price, quantityDelta);
+        (Side.BUY == side ? bidDeltas : askDeltas).add(price, quantityDelta);
         watches.onLevel(side, price, quantityDelta);
     }
 
@@ -93,6 +104,14 @@ final class MarketStreams
         }
         openAggregate = aggregate;
         watches.onTrade(trade);
+        if (Outbox.isWanted(trades))
+        {
+            publishTrade(trade, eventTimeNs);
+        }
+    }
+
+    private void publishTrade(final TradeView trade, final long eventTimeNs)
+    {
         queue.add(trades, (json, times) ->
         {
             begin(json, "trade", times.of(eventTimeNs));
@@ -130,7 +149,10 @@ final class MarketStreams
 
     void onCommandEnd()
     {
-        if (levelsBefore.moveTo(fastChanges) && Outbox.isWanted(bestPrices))
+        isInCommand = false;
+        final boolean hasBidChanges = bidDeltas.flush();
+        final boolean hasAskChanges = askDeltas.flush();
+        if ((hasBidChanges || hasAskChanges) && Outbox.isWanted(bestPrices))
         {
             publishBestPrices(Topic.takeNewReader(bestPrices));
         }

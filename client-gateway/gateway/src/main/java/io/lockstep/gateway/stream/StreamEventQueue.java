@@ -99,7 +99,10 @@ final class StreamEventQueue
 
     void onCommandEnd()
     {
-        immediate.forEach((message) -> outbox.add(message.topics(), message.event()));
+        for (int i = 0; i < immediate.size(); i++)
+        {
+            outbox.add(immediate.get(i).topics(), immediate.get(i).event());
+        }
         immediate.clear();
         commandMessages = 0;
     }

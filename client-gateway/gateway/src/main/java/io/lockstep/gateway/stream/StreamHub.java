@@ -96,7 +96,7 @@ public final class StreamHub
     /** Returns an account's topics; null if it has never had a subscriber. */
     List<Topic> accountTopics(final long accountId)
     {
-        return accountTopics.get(accountId);
+        return accountTopics.isEmpty() ? null : accountTopics.get(accountId);
     }
 
     /** Messages are delivered in call order. */

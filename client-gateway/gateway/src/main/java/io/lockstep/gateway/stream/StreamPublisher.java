@@ -11,15 +11,15 @@ import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.Side;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -48,7 +48,10 @@ public final class StreamPublisher implements ModelObserver
     private final TickerStreams tickers;
     private final Map<Integer, MarketStreams> markets = new TreeMap<>();
     private final Map<String, MarketStreams> marketsByName = new HashMap<>();
-    private final Set<MarketStreams> changed = new LinkedHashSet<>();
+    /** As {@link #markets}, for the lookup at each event. */
+    private final Int2ObjectHashMap<MarketStreams> marketsById = new Int2ObjectHashMap<>();
+    private final List<MarketStreams> changed = new ArrayList<>();
+    private final Runnable commandPublication = this::publishCommand;
     private final SlicedMarketTask tickSweep;
     private final SlicedMarketTask secondSweep;
     private ReadModel model;
@@ -93,6 +96,7 @@ public final class StreamPublisher implements ModelObserver
                     final MarketStreams market =
                         new MarketStreams(instrument, model.book(instrumentId), hub, outbox, queue);
                     marketsByName.put(instrument.compactSymbol().toLowerCase(Locale.ROOT), market);
+                    marketsById.put(instrumentId, market);
                     tickers.add(instrument, model.book(instrumentId));
                     return market;
                 });
@@ -103,17 +107,23 @@ public final class StreamPublisher implements ModelObserver
     @Override
     public void onLevel(final int instrumentId, final Side side, final long price, final long quantityDelta)
     {
-        final MarketStreams market = markets.get(instrumentId);
-        market.onLevel(side, price, quantityDelta);
-        changed.add(market);
+        changing(instrumentId).onLevel(side, price, quantityDelta);
     }
 
     @Override
     public void onTrade(final int instrumentId, final TradeView trade)
     {
-        final MarketStreams market = markets.get(instrumentId);
-        market.onTrade(trade, model.clusterTimeNs());
-        changed.add(market);
+        changing(instrumentId).onTrade(trade, model.clusterTimeNs());
+    }
+
+    private MarketStreams changing(final int instrumentId)
+    {
+        final MarketStreams market = marketsById.get(instrumentId);
+        if (market.joinCommand())
+        {
+            changed.add(market);
+        }
+        return market;
     }
 
     @Override
@@ -149,15 +159,20 @@ public final class StreamPublisher implements ModelObserver
     @Override
     public void onCommandEnd()
     {
-        guarded(() ->
+        guarded(commandPublication);
+    }
+
+    private void publishCommand()
+    {
+        accounts.onCommandEnd();
+        for (int i = 0; i < changed.size(); i++)
         {
-            accounts.onCommandEnd();
-            changed.forEach((market) -> market.publishAggregate(model.clusterTimeNs()));
-            queue.onCommandEnd();
-            changed.forEach(MarketStreams::onCommandEnd);
-            changed.clear();
-            findMarkets();
-        });
+            changed.get(i).publishAggregate(model.clusterTimeNs());
+        }
+        queue.onCommandEnd();
+        changed.forEach(MarketStreams::onCommandEnd);
+        changed.clear();
+        findMarkets();
     }
 
     /** Catches a failure while publishing, so that it does not stop order processing. */
