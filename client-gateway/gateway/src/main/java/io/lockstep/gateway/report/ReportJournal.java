@@ -189,9 +189,12 @@ final class ReportJournal implements AutoCloseable
         return record;
     }
 
-    void append(final long accountId, final long accountSeq, final long reportEventSeq, final byte[] payload)
-        throws IOException
+    /** Appends the next report of an image that is being read: its accountId, accountSeq, eventSeq and bytes. */
+    void append(final ModelSerializer reports) throws IOException
     {
+        final long accountId = reports.value(0L);
+        final long accountSeq = reports.value(0L);
+        final long reportEventSeq = reports.value(0L);
         final Head head = headOf(accountId);
         if (0 != head.accountSeq && head.accountSeq + 1 != accountSeq)
         {
@@ -205,7 +208,7 @@ final class ReportJournal implements AutoCloseable
         {
             record.value(level < head.positions.length ? head.positions[level] : 0);
         }
-        record.bytes(payload);
+        record.copyBytes(reports);
         link(head, accountSeq, reportEventSeq, log.position());
         log.append(record);
     }

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -47,7 +46,6 @@ public final class ReportStore implements AutoCloseable
 
     private final ScheduledExecutorService executor =
         Executors.newSingleThreadScheduledExecutor((task) -> Threads.daemon("report-store", task));
-    private final ModelSerializer pending = ModelSerializer.empty();
     private final AtomicLong nextReadNs = new AtomicLong(System.nanoTime());
     private final AtomicLong lossCount = new AtomicLong();
     private final Settings settings;
@@ -58,6 +56,9 @@ public final class ReportStore implements AutoCloseable
     private ReportJournal journal;
     /** Guarded by this, as is {@link #pending}: the event before the pending reports if the journal must restart. */
     private Mark restart;
+    private ModelSerializer pending = ModelSerializer.empty();
+    /** The store's thread writes these reports, and then swaps the two buffers. */
+    private ModelSerializer taken = ModelSerializer.empty();
     private long pendingEventSeq;
     private long pendingChainHash;
     private long clusterTimeNs;
@@ -81,7 +82,7 @@ public final class ReportStore implements AutoCloseable
     {
     }
 
-    private record Batch(Mark restart, byte[] reports, Mark end)
+    private record Batch(Mark restart, ModelSerializer reports, Mark end)
     {
     }
 
@@ -215,7 +216,10 @@ public final class ReportStore implements AutoCloseable
 
     private synchronized Batch take()
     {
-        final Batch batch = new Batch(restart, Arrays.copyOf(pending.array(), pending.length()), lastMark());
+        final ModelSerializer full = pending;
+        final Batch batch = new Batch(restart, full.reader(), lastMark());
+        pending = taken;
+        taken = full;
         pending.clear();
         restart = null;
         isDropping = false;
@@ -260,9 +264,9 @@ public final class ReportStore implements AutoCloseable
             }
             journal.reset(batch.restart().eventSeq(), batch.restart().chainHash());
         }
-        for (final ModelSerializer reports = ModelSerializer.of(batch.reports()); reports.hasMore(); )
+        while (batch.reports().hasMore())
         {
-            journal.append(reports.value(0L), reports.value(0L), reports.value(0L), reports.bytes(batch.reports()));
+            journal.append(batch.reports());
         }
         if (batch.end().eventSeq() != journal.eventSeq())
         {

@@ -1,36 +1,57 @@
 package io.lockstep.gateway.report;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
 /** Leaves out zero bytes, which are most of a report. A mask before each eight bytes marks the others. Stateless. */
 final class ZeroPacker
 {
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long LOW_BITS = 0x7F7F_7F7F_7F7F_7F7FL;
+    /** A product with it has the top bit of each byte in its own top byte. */
+    private static final long GATHERING_FACTOR = 0x0002_0408_1020_4081L;
+
     private ZeroPacker()
     {
     }
 
+    /** It includes a word that {@link #pack} may overwrite after its result. */
     static int maxPackedLength(final int length)
     {
-        return length + length / Byte.SIZE + 1;
+        return length + length / Byte.SIZE + 1 + Long.BYTES;
     }
 
     /** Returns the offset after the packed bytes. */
     static int pack(final byte[] source, final int length, final byte[] target, final int offset)
     {
         int end = offset;
-        for (int word = 0; word < length; word += Byte.SIZE)
+        for (int at = 0; at < length; at += Long.BYTES)
         {
-            final int maskOffset = end++;
-            int mask = 0;
-            for (int i = 0, count = Math.min(Byte.SIZE, length - word); i < count; i++)
+            final long word = at + Long.BYTES <= length ? (long)WORDS.get(source, at) : lastWord(source, at, length);
+            final long topBits = ((word & LOW_BITS) + LOW_BITS | word) & ~LOW_BITS;
+            int mask = (int)(topBits * GATHERING_FACTOR >>> Long.SIZE - Byte.SIZE);
+            target[end++] = (byte)mask;
+            while (0 != mask)
             {
-                final byte value = source[word + i];
-                final int isSet = (value | -value) >>> Integer.SIZE - 1;
-                target[end] = value;
-                end += isSet;
-                mask |= isSet << i;
+                // One write copies a run of bytes, and the carry of the addition clears that run's bits.
+                final int rest = mask & mask + (mask & -mask);
+                WORDS.set(target, end, word >>> Byte.SIZE * Integer.numberOfTrailingZeros(mask));
+                end += Integer.bitCount(mask ^ rest);
+                mask = rest;
             }
-            target[maskOffset] = (byte)mask;
         }
         return end;
+    }
+
+    private static long lastWord(final byte[] source, final int offset, final int length)
+    {
+        long word = 0;
+        for (int at = length - 1; at >= offset; at--)
+        {
+            word = word << Byte.SIZE | source[at] & 0xFF;
+        }
+        return word;
     }
 
     /** The result is padded with zeros to a multiple of eight bytes. */

@@ -69,6 +69,16 @@ class ReportJournalTest
         return Arrays.copyOf(image.array(), image.length());
     }
 
+    private static ModelSerializer report(final long accountId, final long accountSeq, final long eventSeq)
+    {
+        final ModelSerializer report = ModelSerializer.empty();
+        report.value(accountId);
+        report.value(accountSeq);
+        report.value(eventSeq);
+        report.bytes(payload(accountSeq));
+        return report.reader();
+    }
+
     /** Report n is of order n and of event 10 n. */
     private void append(final long firstSeq, final long lastSeq, final int otherAccounts) throws IOException
     {
@@ -76,7 +86,7 @@ class ReportJournalTest
         {
             for (long account = OWN; account <= OWN + otherAccounts; account++)
             {
-                journal.append(account, seq, 10 * seq, payload(seq));
+                journal.append(report(account, seq, 10 * seq));
             }
         }
         journal.mark(10 * lastSeq, lastSeq);
@@ -136,7 +146,7 @@ class ReportJournalTest
         append(1, 20, 1);
         journal.roll();
         append(21, 41, 0);
-        journal.append(OWN, 42, 410, payload(42));
+        journal.append(report(OWN, 42, 410));
         journal.mark(410, 0);
         assertTrue(log.deleteFirstBefore(Long.MAX_VALUE));
         reopen();

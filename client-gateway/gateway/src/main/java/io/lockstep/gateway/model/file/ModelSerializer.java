@@ -106,6 +106,21 @@ public final class ModelSerializer
         position += other.length();
     }
 
+    /** Copies what {@link #bytes} has written from an image that is being read. */
+    public void copyBytes(final ModelSerializer source)
+    {
+        final int length = value(source.value(0));
+        written.putBytes(position, source.read, source.position, length);
+        position += length;
+        source.position += length;
+    }
+
+    /** Returns an image that reads what this one has written, without a copy. */
+    public ModelSerializer reader()
+    {
+        return new ModelSerializer(true, null, new UnsafeBuffer(array(), 0, position));
+    }
+
     public boolean hasMore()
     {
         return position < read.capacity();
@@ -162,7 +177,10 @@ public final class ModelSerializer
         {
             return read.getStringWithoutLengthAscii(at, length);
         }
-        written.putStringWithoutLengthAscii(at, text);
+        if (0 != length)
+        {
+            written.putStringWithoutLengthAscii(at, text);
+        }
         return text;
     }
 
