@@ -103,12 +103,12 @@ public final class KeyedSet<T>
     /** The element with a key, or null. For indexes whose keys are unique. */
     public T get(final long key)
     {
-        return find(key, (element) -> key == keyOf.applyAsLong(element));
+        return find(key, null);
     }
 
     /**
      * The element that has this key and that the filter accepts, or null. The filter may also be called for elements
-     * with other keys.
+     * with other keys. Without a filter, the keys are compared.
      */
     @SuppressWarnings("unchecked")
     public T find(final long key, final Predicate<T> filter)
@@ -117,7 +117,8 @@ public final class KeyedSet<T>
         final Shard shard = shards[shardOf(hash)];
         for (int i = (int)hash & shard.mask; null != shard.elements[i]; i = (i + 1) & shard.mask)
         {
-            if ((int)hash == shard.hashes[i] && filter.test((T)shard.elements[i]))
+            if ((int)hash == shard.hashes[i] &&
+                (null == filter ? key == keyOf.applyAsLong((T)shard.elements[i]) : filter.test((T)shard.elements[i])))
             {
                 return (T)shard.elements[i];
             }

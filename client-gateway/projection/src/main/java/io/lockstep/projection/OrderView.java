@@ -379,6 +379,18 @@ public final class OrderView implements OrderInfo
         return displayedQuantity;
     }
 
+    /** As {@link OrderProgress#leavesQuantity}. */
+    public long leavesQuantity()
+    {
+        return leavesQuantity;
+    }
+
+    /** The {@link #clientOrderId} in ISO 8859-1, without a copy. Do not change the array. */
+    public byte[] clientOrderIdBytes()
+    {
+        return clientOrderId;
+    }
+
     /** The last event that changed the order. */
     public long updateEventSeq()
     {

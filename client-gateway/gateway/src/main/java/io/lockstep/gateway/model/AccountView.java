@@ -19,7 +19,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -33,6 +32,7 @@ public final class AccountView
     private static final int BALANCE_LONGS = 4;
     private static final long[] NO_BALANCES = new long[0];
     private static final AccountMarketView[] NO_MARKETS = new AccountMarketView[0];
+    private static final int[] NO_IDS = new int[0];
 
     private final long accountId;
     private final OrderStore orders;
@@ -41,6 +41,8 @@ public final class AccountView
     private long[] balances = NO_BALANCES;
     /** Sorted by instrument id. */
     private AccountMarketView[] markets = NO_MARKETS;
+    /** Those of {@link #markets}, so that a search causes no cache miss for each market that it passes. */
+    private int[] instrumentIds = NO_IDS;
     private AccountStatus status = AccountStatus.ACTIVE;
     private int feeGroupId;
     private long updateTimeNs;
@@ -276,12 +278,13 @@ public final class AccountView
      */
     long leg(final int assetId, final long available, final long held, final long version, final long timeNs)
     {
-        final long previous = balance(assetId).version();
+        final int index = indexOfBalance(assetId);
+        final long previous = index < 0 ? 0 : balances[index * BALANCE_LONGS + 3];
         if (version <= previous)
         {
             return 0;
         }
-        put(new BalanceView(assetId, available, held, version));
+        put(index, assetId, available, held, version);
         updateTimeNs = timeNs;
         return version - previous - 1;
     }
@@ -299,38 +302,39 @@ public final class AccountView
 
     private void put(final BalanceView balance)
     {
-        final int index = indexOfBalance(balance.assetId());
+        put(indexOfBalance(balance.assetId()), balance.assetId(), balance.available(), balance.held(),
+            balance.version());
+    }
+
+    private void put(final int index, final int assetId, final long available, final long held, final long version)
+    {
         final int at = (index < 0 ? ~index : index) * BALANCE_LONGS;
         if (index < 0)
         {
             balances = Arrays.copyOf(balances, balances.length + BALANCE_LONGS);
             System.arraycopy(balances, at, balances, at + BALANCE_LONGS, balances.length - BALANCE_LONGS - at);
         }
-        balances[at] = balance.assetId();
-        balances[at + 1] = balance.available();
-        balances[at + 2] = balance.held();
-        balances[at + 3] = balance.version();
-    }
-
-    private int indexOfBalance(final int assetId)
-    {
-        return search(balanceCount(), (index) -> (int)balances[index * BALANCE_LONGS], assetId);
+        balances[at] = assetId;
+        balances[at + 1] = available;
+        balances[at + 2] = held;
+        balances[at + 3] = version;
     }
 
     private int indexOfMarket(final int instrumentId)
     {
-        return search(markets.length, (index) -> markets[index].instrumentId, instrumentId);
+        return Arrays.binarySearch(instrumentIds, instrumentId);
     }
 
     /** Binary search. Returns the complement of the insertion point when the id is absent. */
-    private static int search(final int count, final IntUnaryOperator idAt, final int id)
+    private int indexOfBalance(final int assetId)
     {
+        final int count = balanceCount();
         int low = 0;
         int high = count;
         while (low < high)
         {
             final int middle = (low + high) >>> 1;
-            if (idAt.applyAsInt(middle) < id)
+            if (balances[middle * BALANCE_LONGS] < assetId)
             {
                 low = middle + 1;
             }
@@ -339,7 +343,7 @@ public final class AccountView
                 high = middle;
             }
         }
-        return low < count && idAt.applyAsInt(low) == id ? low : ~low;
+        return low < count && balances[low * BALANCE_LONGS] == assetId ? low : ~low;
     }
 
     private OrderView own(final long orderId)
@@ -360,6 +364,9 @@ public final class AccountView
         markets = Arrays.copyOf(markets, markets.length + 1);
         System.arraycopy(markets, at, markets, at + 1, markets.length - 1 - at);
         markets[at] = new AccountMarketView(instrumentId, money.missing());
+        instrumentIds = Arrays.copyOf(instrumentIds, markets.length);
+        System.arraycopy(instrumentIds, at, instrumentIds, at + 1, markets.length - 1 - at);
+        instrumentIds[at] = instrumentId;
         orders.onAccountMarketCreated();
         return markets[at];
     }

@@ -112,7 +112,7 @@ final class EventApplier implements EventListener
         if (isNewTo(accountId))
         {
             final AccountView account = state.accountOf(accountId);
-            account.money().beforeChange(state.moneyPools, account, state.clusterTimeNs);
+            FundingHistory.beforeChange(state.moneyPools, account, state.clusterTimeNs);
             state.balanceCount -= account.balanceCount();
             state.versionGapCount += account.leg(
                 assetId, balance.available(), balance.held(), balance.version(), state.clusterTimeNs);

@@ -114,13 +114,14 @@ public final class FundingHistory
     }
 
     /** Saves the end-of-day balances before the first balance change of a new day. */
-    void beforeChange(final Pools pools, final AccountView account, final long timeNs)
+    static void beforeChange(final Pools pools, final AccountView account, final long timeNs)
     {
         final long lastChangeNs = account.updateTimeNs();
         if (0 != lastChangeNs && lastChangeNs / DAY_NS < timeNs / DAY_NS)
         {
-            days = days();
-            pools.days.add(days, new EndOfDayBalances(lastChangeNs / DAY_NS, List.copyOf(account.balances())));
+            final FundingHistory money = account.money();
+            money.days = money.days();
+            pools.days.add(money.days, new EndOfDayBalances(lastChangeNs / DAY_NS, List.copyOf(account.balances())));
         }
     }
 

@@ -70,6 +70,8 @@ final class ModelState
     private final NavigableMap<FeeKey, FeeRates> fees =
         new TreeMap<>(Comparator.comparingInt(FeeKey::feeGroupId).thenComparingInt(FeeKey::instrumentId));
     private final int maxTrades;
+    /** An event looks its account up several times. */
+    private AccountView lastAccount;
 
     private record FeeKey(int feeGroupId, int instrumentId)
     {
@@ -89,6 +91,10 @@ final class ModelState
     /** Creates the account on first use. */
     AccountView accountOf(final long accountId)
     {
+        if (null != lastAccount && accountId == lastAccount.accountId())
+        {
+            return lastAccount;
+        }
         AccountView account = accountsById.get(accountId);
         if (null == account)
         {
@@ -96,6 +102,7 @@ final class ModelState
             accountsById.add(account);
             accounts.add(account);
         }
+        lastAccount = account;
         return account;
     }
 
@@ -107,7 +114,13 @@ final class ModelState
     /** Creates the book on first use. */
     BookView bookOf(final int instrumentId)
     {
-        return books.computeIfAbsent(instrumentId, (id) -> new BookView(maxTrades, candles));
+        BookView book = books.get(instrumentId);
+        if (null == book)
+        {
+            book = new BookView(maxTrades, candles);
+            books.put(instrumentId, book);
+        }
+        return book;
     }
 
     /**

@@ -24,24 +24,41 @@ public final class OrderCodec
             SelfTradePrevention.NULL_VAL, 0, 0),
         new OrderProgress(0, 0, 0, 0, 0, 0, 0, OrderStatus.NEW, CloseReason.NONE, true, 0, 0, 0));
 
+    private static final short NO_CODE = 0;
+
     private OrderCodec()
     {
     }
 
     public static OrderView image(final ModelSerializer image, final OrderView known)
     {
-        final OrderTerms terms = image(image, known.terms());
-        final OrderProgress progress = image(image, known.progress());
-        final OrderExtras extras = image(image, known.extras());
+        if (image.isReading())
+        {
+            return read(image);
+        }
+        writeTerms(image, known);
+        writeProgress(image, known);
+        image(image, known.extras());
+        imageOfCancelId(image, known.closeReason(), known.cancelClientOrderId());
+        return known;
+    }
 
-        final String cancelId = image.isSince(11) && CloseReason.REDUCED_TO_FILLED == progress.closeReason() ?
-            image.text(known.cancelClientOrderId()) : "";
-        return image.isReading() ? new OrderView(terms, progress, extras).withRequestIds(cancelId, "") : known;
+    private static OrderView read(final ModelSerializer image)
+    {
+        final OrderTerms terms = readTerms(image);
+        final OrderProgress progress = readProgress(image);
+        return new OrderView(terms, progress, image(image, OrderExtras.NONE))
+            .withRequestIds(imageOfCancelId(image, progress.closeReason(), ""), "");
+    }
+
+    private static String imageOfCancelId(final ModelSerializer image, final CloseReason reason, final String known)
+    {
+        return image.isSince(11) && CloseReason.REDUCED_TO_FILLED == reason ? image.text(known) : "";
     }
 
     private static OrderExtras image(final ModelSerializer image, final OrderExtras known)
     {
-        if (!image.isSince(7) || !image.value(!OrderExtras.NONE.equals(known)))
+        if (!image.isSince(7) || !image.value(OrderExtras.NONE != known && !OrderExtras.NONE.equals(known)))
         {
             return OrderExtras.NONE;
         }
@@ -70,28 +87,65 @@ public final class OrderCodec
         return 0 == fields.memoSize() ? fields : fields.memo(image.bytes(known.memo()));
     }
 
-    private static OrderTerms image(final ModelSerializer image, final OrderTerms known)
+    /** Every execution report is written, so the two directions are apart here: writing allocates nothing. */
+    private static void writeTerms(final ModelSerializer image, final OrderView order)
     {
-        return new OrderTerms(
-            image.value(known.orderId()), image.value(known.accountId()), image.value(known.instrumentId()),
-            image.text(known.clientOrderId()), image.value(known.price()), image.value(known.quantity()),
-            image.value(known.quoteQuantity()), image.value(known.stopPrice()), image.value(known.displayQuantity()),
-            image.value(known.expireTimeNs()), Side.get(image.code(known.side().value())),
-            OrderType.get(image.code(known.orderType().value())),
-            TimeInForce.get(image.code(known.timeInForce().value())),
-            SelfTradePrevention.get(image.code(known.selfTradePrevention().value())),
-            image.value(known.createTimeNs()), image.value(known.replacedOrderId()));
+        image.value(order.orderId());
+        image.value(order.accountId());
+        image.value(order.instrumentId());
+        image.bytes(order.clientOrderIdBytes());
+        image.value(order.price());
+        image.value(order.quantity());
+        image.value(order.quoteQuantity());
+        image.value(order.stopPrice());
+        image.value(order.displayQuantity());
+        image.value(order.expireTimeNs());
+        image.code(order.side().value());
+        image.code(order.orderType().value());
+        image.code(order.timeInForce().value());
+        image.code(order.selfTradePrevention().value());
+        image.value(order.createTimeNs());
+        image.value(order.replacedOrderId());
     }
 
-    private static OrderProgress image(final ModelSerializer image, final OrderProgress known)
+    private static OrderTerms readTerms(final ModelSerializer image)
+    {
+        return new OrderTerms(
+            image.value(0L), image.value(0L), image.value(0), image.text(""), image.value(0L), image.value(0L),
+            image.value(0L), image.value(0L), image.value(0L), image.value(0L), Side.get(image.code(NO_CODE)),
+            OrderType.get(image.code(NO_CODE)), TimeInForce.get(image.code(NO_CODE)),
+            SelfTradePrevention.get(image.code(NO_CODE)), image.value(0L), image.value(0L));
+    }
+
+    private static void writeProgress(final ModelSerializer image, final OrderView order)
+    {
+        image.value(order.leavesQuantity());
+        image.value(order.displayedQuantity());
+        image.value(order.cumQuantity());
+        image.value(order.cumQuoteAmount());
+        image.value(order.workingTimeNs());
+        image.value(order.updateTimeNs());
+        image.value(order.updateEventSeq());
+        image.code(order.status().value());
+        image.code(order.closeReason().value());
+        image.value(order.isOpen());
+        image.value(order.orderListId());
+        if (image.isSince(2))
+        {
+            image.value(order.trailingDelta());
+        }
+        if (image.isSince(5))
+        {
+            image.value(order.trailingTimeNs());
+        }
+    }
+
+    private static OrderProgress readProgress(final ModelSerializer image)
     {
         return new OrderProgress(
-            image.value(known.leavesQuantity()), image.value(known.displayedQuantity()),
-            image.value(known.cumQuantity()), image.value(known.cumQuoteAmount()), image.value(known.workingTimeNs()),
-            image.value(known.updateTimeNs()), image.value(known.updateEventSeq()),
-            OrderStatus.get(image.code(known.status().value())),
-            CloseReason.get(image.code(known.closeReason().value())), image.value(known.isOpen()),
-            image.value(known.orderListId()), image.isSince(2) ? image.value(known.trailingDelta()) : 0,
-            image.isSince(5) ? image.value(known.trailingTimeNs()) : OrderInfo.NONE);
+            image.value(0L), image.value(0L), image.value(0L), image.value(0L), image.value(0L), image.value(0L),
+            image.value(0L), OrderStatus.get(image.code(NO_CODE)), CloseReason.get(image.code(NO_CODE)),
+            image.value(false), image.value(0L), image.isSince(2) ? image.value(0) : 0,
+            image.isSince(5) ? image.value(0L) : OrderInfo.NONE);
     }
 }

@@ -2,12 +2,10 @@ package io.lockstep.gateway.model.history;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
 
-import java.util.ArrayDeque;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -20,10 +18,12 @@ import java.util.function.UnaryOperator;
 public final class BoundedHistory<T extends EvictableRecord>
 {
     private static final int SHRINK_FACTOR = 4;
+    private static final Object[] NO_ENTRIES = {};
 
-    /** Null while the history is empty, to save heap. */
-    private Deque<T> entries;
-    private int peakSize;
+    /** A ring. A collection of its own would cost a further cache miss at each change. */
+    private Object[] ring = NO_ENTRIES;
+    private int head;
+    private int size;
     private long highestDroppedId;
     private long highestDroppedOrderId;
     private long firstDroppedNs = Long.MAX_VALUE;
@@ -66,51 +66,81 @@ public final class BoundedHistory<T extends EvictableRecord>
 
     public int size()
     {
-        return null == entries ? 0 : entries.size();
+        return size;
     }
 
+    /** A live view, oldest first. */
     public Collection<T> entries()
     {
-        return null == entries ? List.of() : Collections.unmodifiableCollection(entries);
+        return new AbstractList<>()
+        {
+            @Override
+            public T get(final int index)
+            {
+                return entryAt(Objects.checkIndex(index, size));
+            }
+
+            @Override
+            public int size()
+            {
+                return size;
+            }
+        };
+    }
+
+    @SuppressWarnings("unchecked")
+    private T entryAt(final int index)
+    {
+        return (T)ring[slotOf(index)];
+    }
+
+    private int slotOf(final int index)
+    {
+        final int slot = head + index;
+        return slot < ring.length ? slot : slot - ring.length;
+    }
+
+    private void resize(final int capacity)
+    {
+        final Object[] resized = 0 == capacity ? NO_ENTRIES : new Object[capacity];
+        final int firstCount = Math.min(size, ring.length - head);
+        System.arraycopy(ring, head, resized, 0, firstCount);
+        System.arraycopy(ring, 0, resized, firstCount, size - firstCount);
+        ring = resized;
+        head = 0;
     }
 
     public void add(final T entry)
     {
-        if (null == entries)
+        if (size == ring.length)
         {
-            entries = new ArrayDeque<>(1);
+            resize(size + size / 2 + 2);
         }
-        entries.addLast(entry);
-        peakSize = Math.max(peakSize, entries.size());
+        ring[slotOf(size++)] = entry;
     }
 
     /** Replaces the newest entry that matches the filter. */
     public void replace(final Predicate<T> filter, final UnaryOperator<T> change)
     {
-        if (null == entries)
+        for (int index = size - 1; index >= 0; index--)
         {
-            return;
+            if (filter.test(entryAt(index)))
+            {
+                ring[slotOf(index)] = change.apply(entryAt(index));
+                return;
+            }
         }
-        final Deque<T> newer = new ArrayDeque<>();
-        while (!entries.isEmpty() && !filter.test(entries.getLast()))
-        {
-            newer.addFirst(entries.removeLast());
-        }
-        if (!entries.isEmpty())
-        {
-            entries.addLast(change.apply(entries.removeLast()));
-        }
-        entries.addAll(newer);
     }
 
     T dropOldest()
     {
-        final T oldest = entries.removeFirst();
-        if (entries.size() * SHRINK_FACTOR < peakSize)
+        final T oldest = entryAt(0);
+        ring[head] = null;
+        head = slotOf(1);
+        size--;
+        if (size * SHRINK_FACTOR < ring.length)
         {
-            // Copy to free memory: an ArrayDeque never shrinks its array.
-            peakSize = entries.size();
-            entries = entries.isEmpty() ? null : new ArrayDeque<>(entries);
+            resize(2 * size);
         }
         highestDroppedId = Math.max(highestDroppedId, oldest.entryId());
         highestDroppedOrderId = Math.max(highestDroppedOrderId, oldest.orderId());

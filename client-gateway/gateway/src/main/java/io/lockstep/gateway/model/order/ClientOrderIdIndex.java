@@ -3,7 +3,9 @@ package io.lockstep.gateway.model.order;
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
 
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Arrays;
 
 /** Indexes orders by account and client order id. An id maps to one order at a time. Not thread-safe. */
 public final class ClientOrderIdIndex
@@ -12,15 +14,15 @@ public final class ClientOrderIdIndex
     private static final long SEED = new SecureRandom().nextLong();
 
     private final KeyedSet<OrderView> orders =
-        new KeyedSet<>((order) -> keyOf(order.accountId(), order.clientOrderId()));
+        new KeyedSet<>((order) -> keyOf(order.accountId(), order.clientOrderIdBytes()));
 
-    private static long keyOf(final long accountId, final String clientOrderId)
+    private static long keyOf(final long accountId, final byte[] clientOrderId)
     {
         long key = KeyedSet.mix(SEED ^ accountId);
-        for (int i = 0; i < clientOrderId.length(); i++)
+        for (int i = 0; i < clientOrderId.length; i++)
         {
             key = 7 == i % 8 ? KeyedSet.mix(key) : Long.rotateLeft(key, Byte.SIZE);
-            key ^= clientOrderId.charAt(i);
+            key ^= clientOrderId[i] & 0xFF;
         }
         return key;
     }
@@ -28,14 +30,22 @@ public final class ClientOrderIdIndex
     public OrderView find(final long accountId, final String clientOrderId)
     {
         return null == clientOrderId ? null : orders.find(
-            keyOf(accountId, clientOrderId),
+            keyOf(accountId, clientOrderId.getBytes(StandardCharsets.ISO_8859_1)),
             (order) -> accountId == order.accountId() && clientOrderId.equals(order.clientOrderId()));
+    }
+
+    private OrderView namesakeOf(final OrderView order)
+    {
+        return orders.find(
+            keyOf(order.accountId(), order.clientOrderIdBytes()),
+            (other) -> order.accountId() == other.accountId() &&
+            Arrays.equals(order.clientOrderIdBytes(), other.clientOrderIdBytes()));
     }
 
     /** Replaces any earlier order with the same client order id. */
     public void put(final OrderView order)
     {
-        final OrderView other = find(order.accountId(), order.clientOrderId());
+        final OrderView other = namesakeOf(order);
         if (null != other)
         {
             orders.remove(other);
@@ -49,7 +59,7 @@ public final class ClientOrderIdIndex
      */
     public void restore(final OrderView order)
     {
-        final OrderView other = order.isOpen() ? null : find(order.accountId(), order.clientOrderId());
+        final OrderView other = order.isOpen() ? null : namesakeOf(order);
         if (null == other || (!other.isOpen() && other.updateEventSeq() < order.updateEventSeq()))
         {
             put(order);

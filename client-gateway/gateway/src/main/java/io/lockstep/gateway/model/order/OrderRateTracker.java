@@ -92,14 +92,18 @@ public final class OrderRateTracker
     /** The cluster has taken a filled order off the account's counts. */
     public void credit(final long accountId, final long timeNs)
     {
-        placed.computeIfPresent(accountId, (id, before) -> new Orders(
-            timeNs, Math.max(0, before.inTenSecondsOf(timeNs) - 1), Math.max(0, before.inDayOf(timeNs) - 1)));
+        final Orders before = placed.isEmpty() ? null : placed.get(accountId);
+        if (null != before)
+        {
+            placed.put(accountId, new Orders(
+                timeNs, Math.max(0, before.inTenSecondsOf(timeNs) - 1), Math.max(0, before.inDayOf(timeNs) - 1)));
+        }
     }
 
     /** An order of the account has traded for the first time. */
     public void firstFill(final long accountId)
     {
-        final AtomicLong count = firstFills.get(accountId);
+        final AtomicLong count = firstFills.isEmpty() ? null : firstFills.get(accountId);
         if (null != count)
         {
             count.incrementAndGet();
