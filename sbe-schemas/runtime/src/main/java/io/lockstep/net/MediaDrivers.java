@@ -18,6 +18,7 @@ import static java.net.StandardSocketOptions.SO_RCVBUF;
 public final class MediaDrivers
 {
     private static final int WINDOWS_PER_RECEIVE_BUFFER = 4;
+    private static final int WIDE_WINDOW_LENGTH = 1 << 20;
 
     private MediaDrivers()
     {
@@ -35,7 +36,7 @@ public final class MediaDrivers
                 null == directory || directory.isEmpty() ? CommonContext.generateRandomDirName() : directory)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
-            .socketRcvbufLength(receiveBufferLength())
+            .socketRcvbufLength(receiveBufferLength(Configuration.INITIAL_WINDOW_LENGTH_DEFAULT))
             .threadingMode(ThreadingMode.SHARED);
     }
 
@@ -43,7 +44,7 @@ public final class MediaDrivers
      * Aeron's default equals its flow control window. But the kernel charges a datagram more than its length, and so
      * drops a part of a full window. This asks for more, as far as the kernel allows, because Aeron warns otherwise.
      */
-    private static int receiveBufferLength()
+    private static int receiveBufferLength(final int windowLength)
     {
         final int configured = Configuration.socketRcvbufLength();
         if (null != System.getProperty(Configuration.SOCKET_RCVBUF_LENGTH_PROP_NAME))
@@ -52,13 +53,28 @@ public final class MediaDrivers
         }
         try (DatagramChannel probe = DatagramChannel.open())
         {
-            probe.setOption(SO_RCVBUF, WINDOWS_PER_RECEIVE_BUFFER * Configuration.INITIAL_WINDOW_LENGTH_DEFAULT);
+            probe.setOption(SO_RCVBUF, WINDOWS_PER_RECEIVE_BUFFER * windowLength);
             return Math.max(configured, probe.getOption(SO_RCVBUF));
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    /**
+     * Widens the flow control window of a driver that follows the events, as far as the kernel allows. Aeron's default
+     * holds 500 events, and on a busy host each window costs a round trip through four threads that wait for a core.
+     */
+    public static MediaDriver.Context withWideWindow(final MediaDriver.Context context)
+    {
+        if (null != System.getProperty(Configuration.INITIAL_WINDOW_LENGTH_PROP_NAME))
+        {
+            return context;
+        }
+        final int bufferLength = receiveBufferLength(WIDE_WINDOW_LENGTH);
+        return context.socketRcvbufLength(bufferLength)
+            .initialWindowLength(Math.max(context.initialWindowLength(), bufferLength / WINDOWS_PER_RECEIVE_BUFFER));
     }
 
     /** A driver that sleeps until the group wakes it, and that survives steps of the system clock. */

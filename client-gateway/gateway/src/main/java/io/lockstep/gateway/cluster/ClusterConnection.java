@@ -58,8 +58,8 @@ public final class ClusterConnection implements AutoCloseable
         final ErrorHandler errorHandler = (throwable) -> LOGGER.warn("cluster connection: {}", throwable.toString());
         final PrincipalKey key = PrincipalKey.read(settings.keyFile());
         final WakeupGroup wakeups = new WakeupGroup();
-        driver = MediaDriver.launch(
-            settings.udp().configure(MediaDrivers.context(settings.aeronDirectory(), wakeups, errorHandler)));
+        driver = MediaDriver.launch(settings.udp().configure(
+            MediaDrivers.withWideWindow(MediaDrivers.context(settings.aeronDirectory(), wakeups, errorHandler))));
         counters = new CountersReader(
             driver.context().countersMetaDataBuffer(), driver.context().countersValuesBuffer());
         tails = () -> tailContext(settings, key, aeronDirectoryName(), errorHandler);
