@@ -60,19 +60,25 @@ public final class LatencyPlot
             .mapToDouble((line) -> power(line.getValueAtPercentile(TICKS[0]))).min().orElse(MILLI_NS_POWER);
         final double highest = lines.values().stream()
             .mapToDouble((line) -> power(line.getMaxValue())).max().orElse(MILLI_NS_POWER);
+        final NavigableMap<Double, String> percentiles = new TreeMap<>(Map.of((double)MAX_NINES, "max"));
+        for (final double tick : TICKS)
+        {
+            percentiles.put(nines(tick), BigDecimal.valueOf(tick).stripTrailingZeros().toPlainString() + " %");
+        }
+        return Plot.draw(TITLE, List.of(new Plot.Panel(subtitle, new Plot.Axis(percentiles), axis(lowest, highest),
+            lines.entrySet().stream().map((line) -> line(line.getKey(), line.getValue())).toList())));
+    }
+
+    /** A logarithmic axis in milliseconds, which spans two results of {@link #power}. */
+    static Plot.Axis axis(final double lowest, final double highest)
+    {
         final int bottomPower = (int)Math.floor(lowest);
         final NavigableMap<Double, String> latencies = new TreeMap<>();
         for (int power = bottomPower; power <= Math.max(bottomPower + 1, Math.ceil(highest)); power++)
         {
             latencies.put((double)power, BigDecimal.ONE.scaleByPowerOfTen(power - MILLI_NS_POWER).toPlainString());
         }
-        final NavigableMap<Double, String> percentiles = new TreeMap<>(Map.of((double)MAX_NINES, "max"));
-        for (final double tick : TICKS)
-        {
-            percentiles.put(nines(tick), BigDecimal.valueOf(tick).stripTrailingZeros().toPlainString() + " %");
-        }
-        return Plot.draw(TITLE, List.of(new Plot.Panel(subtitle, new Plot.Axis(percentiles), new Plot.Axis(latencies),
-            lines.entrySet().stream().map((line) -> line(line.getKey(), line.getValue())).toList())));
+        return new Plot.Axis(latencies);
     }
 
     private static Plot.Line line(final String name, final Histogram latenciesNs)
@@ -84,7 +90,7 @@ public final class LatencyPlot
             latenciesNs.getMaxValue() : latenciesNs.getValueAtPercentile(100 - 100 * Math.pow(10, -nines)))).toArray());
     }
 
-    private static double power(final long latencyNs)
+    static double power(final long latencyNs)
     {
         return Math.log10(Math.max(1, latencyNs));
     }

@@ -3,6 +3,7 @@ package io.lockstep.benchmarks.load;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.tools.ToolException;
 import io.lockstep.util.UncheckedIo;
+import org.agrona.CloseHelper;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,6 +15,8 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -36,7 +39,8 @@ import java.util.concurrent.Callable;
         "  isolation  one user's latency while another floods the gateway",
         "  keys       the time to create an API key, among few keys and among many"},
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:the run is valid", "1:the run is void or failed", "2:usage error"})
+    exitCodeList = {
+        "0:the run is valid", "1:the run is void or failed, or the rate was not held", "2:usage error"})
 public final class LoadClient implements Callable<Integer>
 {
     private static final int VALID = 0;
@@ -44,6 +48,10 @@ public final class LoadClient implements Callable<Integer>
 
     @Mixin
     private final LoadOptions options = new LoadOptions();
+    @Mixin
+    private final FlowOptions flow = new FlowOptions();
+    @Mixin
+    private final WatchOptions watch = new WatchOptions();
     @Option(names = "--in-flight", paramLabel = "N",
         description = "Instead of a fixed rate, keep this many matching orders in flight, and print their rate.")
     private Integer inFlight;
@@ -52,6 +60,9 @@ public final class LoadClient implements Callable<Integer>
 
     private final PrintStream out;
     private final PrintStream progress;
+    private final RatePlot ratePlot = new RatePlot();
+    private LagSampler sampler;
+    private List<Bystander> bystanders = List.of();
 
     LoadClient(final PrintStream out, final PrintStream progress)
     {
@@ -104,23 +115,108 @@ public final class LoadClient implements Callable<Integer>
     @Override
     public Integer call() throws IOException
     {
+        final OptionValidator rules = new OptionValidator(spec.commandLine());
+        options.isHolding = watch.isHolding();
+        flow.validate(rules, options, watch.isHolding());
+        watch.validate(rules, options);
+        rules.require(null == inFlight || !watch.isWatching(),
+            "--in-flight", "cannot go with --hold, --lag or --bystander");
         options.validate(spec.commandLine());
         if (null != inFlight && (inFlight < 1 || options.isFindingMax))
         {
             throw new ParameterException(
                 spec.commandLine(), "--in-flight: must be 1 or more and without --find-max, not " + inFlight);
         }
-        try (LoadSession session = new LoadSession(options, progress))
+        try (LoadSession session = new LoadSession(options, flow, progress))
         {
+            if (watch.isWatching())
+            {
+                sampler = newSampler();
+            }
             session.open();
-            return null != inFlight ? runClosedLoop(session) :
-                options.isFindingMax ? findMax(session) : runOnce(session);
+            bystanders = watch.hasBystander ? Bystander.connect(options, session.nextRunId()) : List.of();
+            if (null != inFlight)
+            {
+                return runClosedLoop(session);
+            }
+            if (watch.isHolding())
+            {
+                return options.isFindingMax ? findHeld(session, rules) : holdOnce(session);
+            }
+            return options.isFindingMax ? findMax(session) : runOnce(session);
         }
+        finally
+        {
+            CloseHelper.closeAll(bystanders);
+        }
+    }
+
+    private LagSampler newSampler()
+    {
+        final LagSampler created =
+            new LagSampler(watch.nodeUrls, options.gatewayUrl, options.isWithoutBridge ? null : options.bridgeUrl);
+        progress.println("feature level " + created.highest("featureLevel") + " of " +
+            created.highest("latestFeatureLevel") + "; overlay: " + watch.overlay + "; " +
+            (created.hasBridge() ? "with" : "without") + " a bridge");
+        return created;
+    }
+
+    /** Returns null if no option asks for one. */
+    private RunWatcher newWatcher(final boolean isHold)
+    {
+        return watch.isWatching() ? new RunWatcher(sampler, bystanders, watch, progress, isHold) : null;
+    }
+
+    private int holdOnce(final LoadSession session)
+    {
+        return judge(session, options.rate, true).isEmpty() ? VALID : VOID;
+    }
+
+    private int findHeld(final LoadSession session, final OptionValidator rules)
+    {
+        final double factor = rules.isGiven("--find-max-factor") ? options.findMaxFactor : HeldRateSearch.FACTOR;
+        final long held = new HeldRateSearch(
+            factor, options.findMaxSteps, (rate, isHold) -> judge(session, rate, isHold).isEmpty())
+            .search(options.rate);
+        final ResultCollector lines = new ResultCollector()
+            .add("held_rate_per_s", held)
+            .add("held_for_s", watch.holdS)
+            .add("flow", flow.flow.name())
+            .add("open_orders", flow.openOrders)
+            .add("feature_level", sampler.highest("featureLevel"))
+            .add("overlay", watch.overlay)
+            .add("bridge", Boolean.toString(sampler.hasBridge()));
+        if (null != options.plotFile)
+        {
+            final String subtitle = flow.flow + " flow over " + options.transport + ", feature level " +
+                sampler.highest("featureLevel") + ", overlay: " + watch.overlay;
+            UncheckedIo.get(() -> Files.writeString(options.plotFile, ratePlot.draw(subtitle, held, watch.holdS)));
+            lines.add("plot", options.plotFile.toString());
+        }
+        lines.print(out);
+        return MaxRateSearch.NONE == held ? VOID : VALID;
+    }
+
+    /** Runs a probe or a whole hold, prints it, and returns why it failed. */
+    private List<String> judge(final LoadSession session, final long rate, final boolean isHold)
+    {
+        final RunWatcher watcher = newWatcher(isHold);
+        final LoadSession.Outcome outcome =
+            UncheckedIo.get(() -> session.run(rate, isHold ? watch.holdS : watch.probeS, watcher));
+        final List<String> reasons = watcher.reasons(outcome);
+        final String why = String.join("; ", reasons);
+        final String step = isHold ? "hold" : "probe";
+        ratePlot.add(rate, outcome.answers());
+        outcome.lines().add("step", step).add("held", Boolean.toString(reasons.isEmpty())).add("not_held_reason", why)
+            .print(out);
+        out.println();
+        progress.println(step + " at " + rate + " orders/s " + (reasons.isEmpty() ? "passed" : "failed: " + why));
+        return reasons;
     }
 
     private int runOnce(final LoadSession session) throws IOException
     {
-        final LoadSession.Outcome outcome = session.run(options.rate);
+        final LoadSession.Outcome outcome = session.run(options.rate, options.durationS, newWatcher(false));
         outcome.lines().print(out);
         return outcome.voidReasons().isEmpty() ? VALID : VOID;
     }
@@ -143,7 +239,7 @@ public final class LoadClient implements Callable<Integer>
     private int findMax(final LoadSession session)
     {
         final long sustained = new MaxRateSearch(options.findMaxFactor, options.findMaxSteps)
-            .search(options.rate, (rate) -> hold(session, rate));
+            .search(options.rate, (rate) -> sustain(session, rate));
         new ResultCollector()
             .add("highest_sustained_rate_per_s", sustained)
             .add("held_for_s", options.warmUpS + options.durationS)
@@ -151,11 +247,11 @@ public final class LoadClient implements Callable<Integer>
         return MaxRateSearch.NONE == sustained ? VOID : VALID;
     }
 
-    private String hold(final LoadSession session, final long rate)
+    private String sustain(final LoadSession session, final long rate)
     {
         return UncheckedIo.get(() ->
         {
-            final LoadSession.Outcome outcome = session.run(rate);
+            final LoadSession.Outcome outcome = session.run(rate, options.durationS, newWatcher(false));
             final String failure = outcome.failure();
             outcome.lines()
                 .add("sustained", null == failure ? "true" : "false")

@@ -96,7 +96,7 @@ public final class LoadOptions extends EndpointOptions
             "${DEFAULT-VALUE}).")
     long rowPollMs;
 
-    @Option(names = "--no-bridge", description = "Leave the bridge out of --find-max.")
+    @Option(names = "--no-bridge", description = "Leave the bridge out of --find-max and --lag.")
     boolean isWithoutBridge;
 
     @Option(names = "--readers", defaultValue = "0", paramLabel = "N",
@@ -113,8 +113,11 @@ public final class LoadOptions extends EndpointOptions
     @Option(names = "--find-max",
         description = "Start at --rate and step up, holding each step for --duration, until a command is lost, " +
             "unanswered or rejected, or the bridge has not caught up 10 s after a step; print the highest rate " +
-            "sustained.")
+            "sustained. That is a burst: add --hold for a rate to publish.")
     boolean isFindingMax;
+
+    /** Whether {@code --hold} replaces the rules of {@code --find-max}. */
+    boolean isHolding;
 
     @Option(names = "--find-max-factor", defaultValue = "1.25", paramLabel = "F",
         description = "Rate multiplier per step (default: ${DEFAULT-VALUE}).")
@@ -187,16 +190,16 @@ public final class LoadOptions extends EndpointOptions
     /** Returns true if the run polls the bridge's status page. */
     boolean isUsingBridge()
     {
-        return isTimingRows || isFindingMax && !isWithoutBridge;
+        return isTimingRows || isFindingMax && !isHolding && !isWithoutBridge;
     }
 
-    LoadPlan plan(final String runId, final long ratePerSecond)
+    LoadPlan plan(final String runId, final long ratePerSecond, final long measuredS)
     {
         return new LoadPlan(
             runId,
             ratePerSecond,
             TimeUnit.SECONDS.toNanos(warmUpS),
-            TimeUnit.SECONDS.toNanos(durationS),
+            TimeUnit.SECONDS.toNanos(measuredS),
             accounts,
             restPercent,
             TimeUnit.MILLISECONDS.toNanos(cancelAfterMs),
@@ -205,8 +208,13 @@ public final class LoadOptions extends EndpointOptions
 
     public GatewaySetup gatewaySetup()
     {
+        return gatewaySetup(firstAccountId, accounts);
+    }
+
+    GatewaySetup gatewaySetup(final long firstId, final int count)
+    {
         return new GatewaySetup(
-            gatewayUrl, ApiKey.read(adminKeyFile), ApiKey.read(cashierKeyFile), apiKeysFile, firstAccountId, accounts);
+            gatewayUrl, ApiKey.read(adminKeyFile), ApiKey.read(cashierKeyFile), apiKeysFile, firstId, count);
     }
 
     /** Returns a new event tail configuration, without a handler. */

@@ -41,6 +41,10 @@ public final class LoadResult
     long warmUpSent;
     /** New orders accepted. */
     long accepted;
+    /** New orders accepted within the measured time, whenever they were scheduled. */
+    long done;
+    /** The measured time, which is shorter than planned if the run was stopped. */
+    long measuredNs;
     /** Fills reported in the responses to the taking orders. */
     long trades;
     long cancelsSent;
@@ -60,7 +64,7 @@ public final class LoadResult
     public long resends;
     /** The highest event sequence number in any response. */
     long maxEventSeq = CommandOutcomeListener.NO_EVENT_SEQ;
-    /** From the first measured order's scheduled time until the last order was sent; at least the planned duration. */
+    /** From the first measured order's scheduled time until the last order was sent; at least the measured time. */
     long sendTimeNs;
 
     private final LoadPlan plan;
@@ -68,6 +72,7 @@ public final class LoadResult
     LoadResult(final LoadPlan plan)
     {
         this.plan = plan;
+        measuredNs = plan.durationNs();
     }
 
     private static Histogram histogram()
@@ -78,6 +83,12 @@ public final class LoadResult
     public long rejected()
     {
         return rejects.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Rejected orders and cancels. */
+    long rejectCount()
+    {
+        return rejected() + cancelRejects.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** New orders sent per second. */
@@ -121,8 +132,9 @@ public final class LoadResult
         lines.add("run_id", plan.runId())
             .add("target_rate_per_s", plan.ratePerSecond())
             .add("achieved_rate_per_s", achievedRatePerSecond())
+            .add("done_rate_per_s", done * (double)TimeUnit.SECONDS.toNanos(1) / Math.max(1, measuredNs))
             .add("warm_up_s", TimeUnit.NANOSECONDS.toSeconds(plan.warmUpNs()))
-            .add("duration_s", TimeUnit.NANOSECONDS.toSeconds(plan.durationNs()))
+            .add("duration_s", TimeUnit.NANOSECONDS.toSeconds(measuredNs))
             .add("accounts", plan.accounts())
             .add("rest_percent", plan.restPercent())
             .add("warm_up_sent", warmUpSent)

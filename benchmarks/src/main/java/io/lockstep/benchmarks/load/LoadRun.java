@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * An open-loop run: sends orders on a fixed schedule, and measures latency from each order's scheduled time. This
  * avoids coordinated omission: a stall of the exchange shows in the latency of every order scheduled during it.
- * Single-threaded; use one instance per run.
+ * Use one instance per run. Only {@link #stop} and {@link #progress} are for other threads.
  */
 public final class LoadRun implements CommandOutcomeListener
 {
@@ -27,7 +27,9 @@ public final class LoadRun implements CommandOutcomeListener
     private final OrderMixGenerator mix;
     private final LoadResult result;
     private final long warmUpOrders;
-    private final long orders;
+    private final long measuredOrdersEnd;
+    private final long measuredFromNs;
+    private final RunProgress progress;
     /** Cancels that are not due yet, in schedule order. */
     private final ArrayDeque<ScheduledCommand> cancels = new ArrayDeque<>();
     /** Cancels that are due and whose order has been accepted. */
@@ -37,6 +39,10 @@ public final class LoadRun implements CommandOutcomeListener
     private long nextSequence;
     private long inFlight;
     private long lastSentNs;
+    private long orders;
+    private long lastDueNs;
+    private boolean dropsBacklog;
+    private volatile boolean isStopped;
 
     /**
      * @param startNs scheduled time of the first order.
@@ -60,7 +66,35 @@ public final class LoadRun implements CommandOutcomeListener
         this.result = new LoadResult(plan);
         result.ackByMinute = new MinuteHistograms(startNs);
         this.warmUpOrders = plan.warmUpOrders();
+        this.measuredOrdersEnd = plan.orders();
+        this.measuredFromNs = startNs + plan.warmUpNs();
         this.orders = plan.orders();
+        this.progress = new RunProgress(startNs);
+    }
+
+    /** Goes on with unmeasured orders after the measured time. */
+    LoadRun withOvertime(final long overtimeNs)
+    {
+        orders += SendSchedule.count(plan.ratePerSecond(), overtimeNs);
+        return this;
+    }
+
+    /** Ends an overload with the measured time: orders that are then over a second late stay unsent. */
+    LoadRun withoutBacklog()
+    {
+        dropsBacklog = true;
+        return this;
+    }
+
+    /** Schedules no more orders. Those that were sent are still answered and cancelled. */
+    void stop()
+    {
+        isStopped = true;
+    }
+
+    RunProgress progress()
+    {
+        return progress;
     }
 
     /** Runs until every command is answered or has timed out. */
@@ -69,10 +103,15 @@ public final class LoadRun implements CommandOutcomeListener
         final long resendsBefore = transport.resendCount();
         transport.begin(plan.runId(), this);
         lastSentNs = schedule.startNs();
+        lastDueNs = schedule.intendedNs(orders) + plan.cancelAfterNs();
         prepareOrder();
         long nowNs = clock.nanoTime();
         while ((isSending() || inFlight > 0) && nowNs - deadlineNs() < 0)
         {
+            if (null != nextOrder && (isStopped || hasBacklogAfterEnd(nowNs)))
+            {
+                endSchedule(nowNs);
+            }
             final int workCount = sendDue(nowNs) + transport.poll();
             idle.idle(workCount);
             nowNs = clock.nanoTime();
@@ -83,6 +122,23 @@ public final class LoadRun implements CommandOutcomeListener
         return result;
     }
 
+    private boolean hasBacklogAfterEnd(final long nowNs)
+    {
+        return dropsBacklog && nowNs - measuredFromNs >= plan.durationNs() && nowNs - nextOrder.intendedNs > GRACE_NS;
+    }
+
+    private void endSchedule(final long nowNs)
+    {
+        if (isStopped)
+        {
+            orders = nextSequence;
+            result.measuredNs = Math.max(0, Math.min(result.measuredNs, nowNs - measuredFromNs));
+            result.sendTimeNs = result.measuredNs;
+        }
+        nextOrder = null;
+        lastDueNs = nowNs + plan.cancelAfterNs();
+    }
+
     private boolean isSending()
     {
         return null != nextOrder || !cancels.isEmpty() || !dueCancels.isEmpty();
@@ -90,7 +146,6 @@ public final class LoadRun implements CommandOutcomeListener
 
     private long deadlineNs()
     {
-        final long lastDueNs = schedule.intendedNs(orders) + plan.cancelAfterNs();
         return (isSending() ? lastDueNs : Math.max(lastDueNs, lastSentNs) + GRACE_NS) + plan.answerTimeoutNs();
     }
 
@@ -174,7 +229,7 @@ public final class LoadRun implements CommandOutcomeListener
             result.sendDelay.recordValue(Math.max(0, lastSentNs - command.intendedNs));
             result.sendTimeNs = Math.max(plan.durationNs(), lastSentNs - schedule.intendedNs(warmUpOrders));
         }
-        else
+        else if (command.sequence < warmUpOrders)
         {
             result.warmUpSent++;
         }
@@ -189,12 +244,13 @@ public final class LoadRun implements CommandOutcomeListener
     private void prepareOrder()
     {
         nextOrder = null;
+        progress.nextDueNs = schedule.intendedNs(nextSequence);
         if (nextSequence < orders)
         {
             nextOrder = take();
             mix.next(nextSequence, nextOrder);
-            nextOrder.intendedNs = schedule.intendedNs(nextSequence);
-            nextOrder.isMeasured = nextSequence >= warmUpOrders;
+            nextOrder.intendedNs = progress.nextDueNs;
+            nextOrder.isMeasured = nextSequence >= warmUpOrders && nextSequence < measuredOrdersEnd;
         }
     }
 
@@ -247,9 +303,11 @@ public final class LoadRun implements CommandOutcomeListener
             return;
         }
         command.isAccepted = true;
+        final long nowNs = clock.nanoTime();
+        final long latencyNs = nowNs - command.intendedNs;
+        track(command, nowNs);
         if (command.isMeasured)
         {
-            final long latencyNs = clock.nanoTime() - command.intendedNs;
             if (OrderKind.CANCEL == command.kind)
             {
                 result.cancelled++;
@@ -262,6 +320,30 @@ public final class LoadRun implements CommandOutcomeListener
                 result.ackByMinute.record(command.intendedNs, latencyNs);
             }
         }
+    }
+
+    private void track(final ScheduledCommand accepted, final long nowNs)
+    {
+        final boolean isOrder = OrderKind.CANCEL != accepted.kind;
+        if (isOrder && nowNs - measuredFromNs >= 0 && nowNs - measuredFromNs < result.measuredNs)
+        {
+            result.done++;
+        }
+        if (nowNs - accepted.intendedNs < RunProgress.LATENCY_LIMIT_NS)
+        {
+            progress.lastNormalDueNs = accepted.intendedNs;
+        }
+        else
+        {
+            progress.lastTroubleNs = nowNs;
+            progress.slowOrders += isOrder && accepted.isMeasured ? 1 : 0;
+        }
+    }
+
+    private void trackFailure(final boolean isCounted)
+    {
+        progress.lastTroubleNs = clock.nanoTime();
+        progress.failures += isCounted ? 1 : 0;
     }
 
     @Override
@@ -290,10 +372,14 @@ public final class LoadRun implements CommandOutcomeListener
                 rows.onOrder(eventSeq, command.intendedNs);
             }
         }
-        else if (command.isMeasured)
+        else
         {
-            final Map<String, Long> rejects = isCancel ? result.cancelRejects : result.rejects;
-            rejects.merge(rejectCode, 1L, Long::sum);
+            trackFailure(command.isMeasured);
+            if (command.isMeasured)
+            {
+                final Map<String, Long> rejects = isCancel ? result.cancelRejects : result.rejects;
+                rejects.merge(rejectCode, 1L, Long::sum);
+            }
         }
         complete(command);
     }
@@ -302,6 +388,7 @@ public final class LoadRun implements CommandOutcomeListener
     public void onUnknown(final ScheduledCommand command)
     {
         result.unknown++;
+        trackFailure(true);
         complete(command);
     }
 
@@ -309,6 +396,7 @@ public final class LoadRun implements CommandOutcomeListener
     public void onError(final ScheduledCommand command, final String message)
     {
         result.errors++;
+        trackFailure(true);
         if (result.errorMessages.size() < MAX_ERROR_MESSAGES)
         {
             result.errorMessages.add(command.kind + " " + command.sequence + ": " + message);

@@ -30,6 +30,7 @@ public final class LoadSession implements AutoCloseable
     private static final long ROW_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int BASE_36 = 36;
+    private static final int OPEN_ORDERS_PER_STEP = 100_000;
     /** The orders a second for which a closed loop is funded. */
     private static final long HIGHEST_RATE = 1_000_000;
 
@@ -40,6 +41,7 @@ public final class LoadSession implements AutoCloseable
      * @param rejectCount number of rejected orders and cancels.
      * @param catchUpNs from the last response until the bridge caught up; -1 on timeout, 0 if not measured.
      * @param answers latency from an order's scheduled time to its first response, in nanoseconds.
+     * @param cancels latency from a cancel's scheduled time to its response, in nanoseconds.
      * @param fills latency from a taker's scheduled time to the report of its first fill, in nanoseconds.
      * @param ages latency from a trade to its delivery to a subscriber, in nanoseconds; null without subscribers.
      */
@@ -49,6 +51,7 @@ public final class LoadSession implements AutoCloseable
         long rejectCount,
         long catchUpNs,
         Histogram answers,
+        Histogram cancels,
         Histogram fills,
         Histogram ages)
     {
@@ -72,6 +75,7 @@ public final class LoadSession implements AutoCloseable
     }
 
     private final LoadOptions options;
+    private final FlowOptions flow;
     private final PrintStream progress;
     private final long startMs = System.currentTimeMillis();
     private AccountSetup setup;
@@ -80,11 +84,18 @@ public final class LoadSession implements AutoCloseable
     private OrderEventTracker tail;
     private TradeStreamSubscribers readers;
     private int runCount;
+    private Runnable cleanUp;
 
     /** @param options must have been validated. */
     public LoadSession(final LoadOptions options, final PrintStream progress)
     {
+        this(options, new FlowOptions(), progress);
+    }
+
+    LoadSession(final LoadOptions options, final FlowOptions flow, final PrintStream progress)
+    {
         this.options = options;
+        this.flow = flow;
         this.progress = progress;
     }
 
@@ -98,9 +109,12 @@ public final class LoadSession implements AutoCloseable
         progress.println("creating " + options.accounts + " accounts");
         if (LoadOptions.Transport.sbe == options.transport)
         {
-            setup = new SbeSetup(options.clientContext(), options.firstAccountId, options.accounts);
+            final SbeSetup sbe = new SbeSetup(options.clientContext(), options.firstAccountId, options.accounts);
+            setup = sbe;
             setup.create();
-            transport = new SbeTransport(options.clientContext(), new PlainOrderSender(options.firstAccountId));
+            final OrderSender sender =
+                flow.isRealistic() ? createRealisticFlow(sbe) : new PlainOrderSender(options.firstAccountId);
+            transport = new SbeTransport(options.clientContext(), sender);
         }
         else
         {
@@ -137,6 +151,38 @@ public final class LoadSession implements AutoCloseable
         }
     }
 
+    private OrderSender createRealisticFlow(final SbeSetup sbe)
+    {
+        final RealisticMarkets markets = new RealisticMarkets(options.firstAccountId, options.accounts, flow.markets);
+        progress.println("creating " + flow.markets + " markets");
+        sbe.create(markets);
+        if (flow.openOrders > 0)
+        {
+            cleanUp = () ->
+            {
+                progress.println("cancelling the open orders");
+                sbe.cancelStandingOrders(markets);
+            };
+            final String idPrefix = nextRunId();
+            for (int first = 0; first < flow.openOrders; first += OPEN_ORDERS_PER_STEP)
+            {
+                final int end = Math.min(flow.openOrders, first + OPEN_ORDERS_PER_STEP);
+                sbe.placeStandingOrders(markets, idPrefix, first, end);
+                progress.println("placed " + end + " of " + flow.openOrders + " open orders");
+            }
+        }
+        return new RealisticOrderSender(markets);
+    }
+
+    /** The realistic flow's accounts are funded once. */
+    private void fund(final String transferId, final long orders)
+    {
+        if (!flow.isRealistic())
+        {
+            setup.fund(transferId, orders);
+        }
+    }
+
     /**
      * Funds the accounts, and runs one load at this rate of new orders.
      *
@@ -144,11 +190,21 @@ public final class LoadSession implements AutoCloseable
      */
     public Outcome run(final long ratePerSecond) throws IOException
     {
+        return run(ratePerSecond, options.durationS, null);
+    }
+
+    /** @param watcher null for none. */
+    Outcome run(final long ratePerSecond, final long durationS, final RunWatcher watcher) throws IOException
+    {
         final String runId = nextRunId();
-        final LoadPlan plan = options.plan(runId, ratePerSecond);
-        setup.fund(runId, plan.orders());
+        final LoadPlan plan = options.plan(runId, ratePerSecond, durationS);
+        fund(runId, plan.orders());
+        if (null != watcher)
+        {
+            watcher.awaitCalm(transport);
+        }
         progress.println("running " + runId + ": " + ratePerSecond + " orders/s over " + options.transport + " for " +
-            options.warmUpS + " + " + options.durationS + " s");
+            options.warmUpS + " + " + durationS + " s");
 
         final long startedMs = System.currentTimeMillis();
         final long startNs = System.nanoTime() + START_DELAY_NS;
@@ -166,9 +222,14 @@ public final class LoadSession implements AutoCloseable
         {
             readers.begin(START_DELAY_NS + plan.warmUpNs());
         }
-        final LoadResult result = new LoadRun(
+        final LoadRun run = new LoadRun(
             plan, startNs, transport, SystemNanoClock.INSTANCE, options.idleStrategy(),
-            null == ages || null != tail ? OrderEventListener.NONE : ages).run();
+            null == ages || null != tail ? OrderEventListener.NONE : ages);
+        if (null != watcher)
+        {
+            watcher.begin(plan, startNs, run.withoutBacklog());
+        }
+        final LoadResult result = run.run();
         final long endedNs = System.nanoTime();
         final long endedMs = System.currentTimeMillis();
 
@@ -177,13 +238,21 @@ public final class LoadSession implements AutoCloseable
             .add("transport", options.transport.name())
             .add("java", Runtime.version().toString())
             .add("idle", options.idle.name());
+        if (flow.isRealistic())
+        {
+            lines.add("flow", flow.flow.name()).add("markets", flow.markets).add("open_orders", flow.openOrders);
+        }
         result.addTo(lines);
         final List<String> voidReasons = new ArrayList<>(result.voidReasons());
         if (null != readers)
         {
-            readers.end(result.trades, options.durationS, lines, voidReasons);
+            readers.end(result.trades, durationS, lines, voidReasons);
         }
         final long catchUpNs = null == probe ? 0 : settle(result, ages, endedNs, lines, voidReasons);
+        if (null != watcher)
+        {
+            watcher.end(transport, lines);
+        }
         if (null != options.histogramFile)
         {
             HistogramLogFile.write(
@@ -191,7 +260,18 @@ public final class LoadSession implements AutoCloseable
                 startedMs, endedMs, histograms(result, rows, readers));
             lines.add("histogram", options.histogramFile.toString());
         }
-        if (null != options.plotFile)
+        return conclude(plan, result, rows, lines, voidReasons, catchUpNs);
+    }
+
+    private Outcome conclude(
+        final LoadPlan plan,
+        final LoadResult result,
+        final StoreLatencyTracker rows,
+        final ResultCollector lines,
+        final List<String> voidReasons,
+        final long catchUpNs) throws IOException
+    {
+        if (null != options.plotFile && !(options.isHolding && options.isFindingMax))
         {
             plot(plan, result, rows, voidReasons.isEmpty()).write(options.plotFile);
             lines.add("plot", options.plotFile.toString());
@@ -201,17 +281,15 @@ public final class LoadSession implements AutoCloseable
         {
             lines.add("void_reason", String.join("; ", voidReasons));
         }
-        final long rejectCount = result.rejected() +
-            result.cancelRejects.values().stream().mapToLong(Long::longValue).sum();
         return new Outcome(
-            lines, voidReasons, rejectCount, catchUpNs, result.ack, result.trade,
+            lines, voidReasons, result.rejectCount(), catchUpNs, result.ack, result.cancel, result.trade,
             null == readers ? null : readers.ages());
     }
 
     /** Funds the accounts, and keeps a number of orders in flight through the warm-up and the measured time. */
     BenchResult runClosedLoop(final int inFlight)
     {
-        setup.fund(nextRunId(), HIGHEST_RATE * (options.warmUpS + options.durationS));
+        fund(nextRunId(), HIGHEST_RATE * (options.warmUpS + options.durationS));
         BenchResult result = null;
         for (final long seconds : List.of(options.warmUpS, options.durationS))
         {
@@ -222,7 +300,7 @@ public final class LoadSession implements AutoCloseable
         return result;
     }
 
-    private String nextRunId()
+    String nextRunId()
     {
         return "ld" + Long.toString(startMs, BASE_36) + '.' + ++runCount;
     }
@@ -300,8 +378,8 @@ public final class LoadSession implements AutoCloseable
         final LoadPlan plan, final LoadResult result, final StoreLatencyTracker rows, final boolean isValid)
     {
         final LatencyPlot plot = new LatencyPlot(
-            plan.ratePerSecond() + " orders/s over " + options.transport + " for " + options.durationS + " s" +
-            (isValid ? "" : ", void"));
+            plan.ratePerSecond() + " orders/s over " + options.transport + " for " +
+            TimeUnit.NANOSECONDS.toSeconds(result.measuredNs) + " s" + (isValid ? "" : ", void"));
         plot.add("report", result.ack);
         plot.add("trade", result.trade);
         if (null != rows)
@@ -314,6 +392,6 @@ public final class LoadSession implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(readers, tail, probe, transport, setup);
+        CloseHelper.closeAll(readers, tail, probe, transport, null == cleanUp ? null : cleanUp::run, setup);
     }
 }

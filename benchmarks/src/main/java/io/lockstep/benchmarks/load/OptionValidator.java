@@ -17,6 +17,11 @@ public record OptionValidator(CommandLine commandLine)
         }
     }
 
+    boolean isGiven(final String option)
+    {
+        return commandLine.getParseResult().hasMatchedOption(option);
+    }
+
     public void range(final String option, final long value, final long min, final long max)
     {
         require(value >= min && value <= max, option, "must be " + min + " to " + max + ", not " + value);

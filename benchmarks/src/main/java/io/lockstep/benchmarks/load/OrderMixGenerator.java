@@ -57,6 +57,7 @@ public final class OrderMixGenerator
             command.side = isTakerNext ? Side.BUY : Side.SELL;
             command.price = LoadInstrument.MIDDLE_PRICE;
             command.accountIndex = account(pairCount, isTakerNext);
+            command.pair = pairCount;
             pairCount += isTakerNext ? 1 : 0;
             isTakerNext = !isTakerNext;
         }

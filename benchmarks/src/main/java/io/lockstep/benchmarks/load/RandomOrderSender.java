@@ -51,11 +51,7 @@ public final class RandomOrderSender implements OrderSender
             price = LoadInstrument.MIDDLE_PRICE + random.nextInt(PRICE_LEVELS);
             quantity = 1 + random.nextInt(MAX_QUANTITY);
         }
-        clientOrderId.setLength(0);
-        for (int i = 0; i < ID_LETTERS; i++)
-        {
-            clientOrderId.append((char)('a' + random.nextInt(ALPHABET)));
-        }
+        randomId(random, clientOrderId);
         request.reset()
             .accountId(firstAccountId + 2L * random.nextInt(accounts / 2) + (isBuy ? 1 : 0))
             .instrumentId(LoadInstrument.INSTRUMENT_ID)
@@ -68,5 +64,16 @@ public final class RandomOrderSender implements OrderSender
         return client.idempotent(
             new RequestKey(random.nextLong(), random.nextLong(), clock.nanoTime(), ClientOrderIdReuse.AS_COMMAND),
             newOrder);
+    }
+
+    /** Fills {@code id} with random letters, and returns it. */
+    static StringBuilder randomId(final SplittableRandom random, final StringBuilder id)
+    {
+        id.setLength(0);
+        for (int i = 0; i < ID_LETTERS; i++)
+        {
+            id.append((char)('a' + random.nextInt(ALPHABET)));
+        }
+        return id;
     }
 }

@@ -105,6 +105,32 @@ public final class SbeSetup implements AccountSetup
             exchange.massCancel(firstAccountId + index, LoadInstrument.INSTRUMENT_ID, null)));
     }
 
+    /** Creates the realistic flow's markets and funds, after {@link #create}. */
+    void create(final RealisticMarkets markets)
+    {
+        for (int i = 0; i < markets.markets(); i++)
+        {
+            final int market = i;
+            step(() -> setup.createAsset(
+                RealisticMarkets.id(market), LoadInstrument.ASSET_SCALE, RealisticMarkets.baseCode(market)));
+            step(() -> setup.createInstrument(RealisticMarkets.instrument(market)));
+        }
+        step(() -> setup.depositAll(markets.depositCount(), markets::deposit));
+    }
+
+    /** Places the standing orders from {@code first} to {@code end - 1}. */
+    void placeStandingOrders(final RealisticMarkets markets, final String idPrefix, final int first, final int end)
+    {
+        step(() -> client.applyAll("open order", end - first, (index) -> (exchange) ->
+            exchange.newOrder(markets.standingOrder(idPrefix, first + index))));
+    }
+
+    void cancelStandingOrders(final RealisticMarkets markets)
+    {
+        step(() -> client.applyAll("mass cancel", markets.takers(), (taker) -> (exchange) ->
+            exchange.massCancel(markets.takerId(taker), markets.instrumentIdOf(taker), null)));
+    }
+
     private void step(final Runnable step)
     {
         stepBeginNs = System.nanoTime();

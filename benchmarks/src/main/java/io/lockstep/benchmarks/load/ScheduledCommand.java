@@ -7,6 +7,8 @@ public final class ScheduledCommand
 {
     /** Index of the order in the run. A cancel has the index of its order. */
     long sequence;
+    /** Index of the pair that a maker and its taker form. */
+    long pair;
     /** The scheduled send time, from which latency is measured. */
     public long intendedNs;
     OrderKind kind;

@@ -21,6 +21,8 @@ final class FakeTransport implements OrderTransport
     private long eventSeq;
     /** Is the exchange standing still at this time? Then it neither takes commands nor answers. */
     LongPredicate stalled = (nowNs) -> false;
+    /** Is there back pressure at this time? */
+    LongPredicate full = (nowNs) -> false;
     /** Is an order with this sequence lost? */
     LongPredicate lost = (sequence) -> false;
     /** How commands are answered. */
@@ -57,7 +59,7 @@ final class FakeTransport implements OrderTransport
     @Override
     public boolean send(final ScheduledCommand command)
     {
-        if (stalled.test(clock.nanoTime()))
+        if (stalled.test(clock.nanoTime()) || full.test(clock.nanoTime()))
         {
             return false;
         }

@@ -45,13 +45,22 @@ class LoadClientTest
         "--readers=10001, --readers: must be 0 to 10000",
         "--duration=0, --duration: must be 1 to 86400",
         "--warm-up=-1, --warm-up: must be 0 to 3600",
+        "--hold=0, --hold: must be 1 to 86400",
+        "--markets=81, --markets: must be 1 to 80",
+        "--open-orders=1, --open-orders: needs --flow realistic",
+        "--flow=realistic --accounts=68, --accounts: must be 70 to 1000000",
+        "--flow=realistic --transport=http, --flow: realistic needs --transport sbe",
+        "--hold --duration=5, --duration: cannot go with --hold",
+        "--lag --in-flight=5, --in-flight: cannot go with --hold",
+        "--hold --snapshot-trigger=a, --snapshot-trigger: must name 3 files",
+        "--bystander --cluster-key-file=a, --admin-key-file: must be given for --bystander",
         "--rate=1, --cluster-key-file: must be given",
         "--transport=http, --admin-key-file: must be given for HTTP",
         "--transport=udp, 'Invalid value for option ''--transport'''",
         "--no-such-option, 'Unknown option: ''--no-such-option'''"})
     void shouldNameTheOptionAndTheRule(final String argument, final String message)
     {
-        assertEquals(2, execute(argument));
+        assertEquals(2, execute(argument.split(" ")));
         final String text = err.toString(StandardCharsets.UTF_8);
         assertTrue(text.contains(message), text);
         assertEquals("", out.toString(StandardCharsets.UTF_8));

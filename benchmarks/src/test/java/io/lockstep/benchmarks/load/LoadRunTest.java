@@ -60,6 +60,50 @@ class LoadRunTest
         assertTrue(result.ack.getMaxValue() <= LATENCY_NS + 4 * STEP_NS, "max " + result.ack.getMaxValue());
     }
 
+    private LoadRun newRun()
+    {
+        return new LoadRun(new LoadPlan("t", RATE, SECOND_NS, 4 * SECOND_NS, 10, 0, 0, 10 * SECOND_NS),
+            startNs, transport, clock, clock, OrderEventListener.NONE);
+    }
+
+    @Test
+    void shouldCountWhatIsDoneInTheMeasuredTimeAndLeaveTheBacklogUnsent()
+    {
+        // Half of the rate gets through, so the warm-up's orders take the first measured second.
+        transport.full = (nowNs) -> transport.sent * SECOND_NS > (nowNs - startNs) * RATE / 2;
+
+        final LoadResult result = newRun().withoutBacklog().run();
+
+        assertEquals(2_000, result.done, 2);
+        assertEquals(1_500, result.sent, 2);
+        assertEquals(2_500, result.unsent, 2);
+        assertEquals(0, result.unanswered);
+    }
+
+    @Test
+    void shouldTrackTroubleInOvertimeWithoutMeasuringIt()
+    {
+        final LoadRun run = newRun().withOvertime(60 * SECOND_NS);
+        final long stallEndNs = startNs + 7 * SECOND_NS;
+        transport.stalled = (nowNs) -> nowNs >= stallEndNs - SECOND_NS && nowNs < stallEndNs;
+        transport.sending = (command) ->
+        {
+            if (8_000 == command.sequence)
+            {
+                run.stop();
+            }
+        };
+
+        final LoadResult result = run.run();
+
+        assertEquals(List.of(), result.voidReasons());
+        assertEquals(8_001, transport.sent);
+        assertEquals(4_000, result.accepted);
+        assertEquals(0, run.progress().slowOrders);
+        assertEquals(stallEndNs, run.progress().lastTroubleNs, SECOND_NS / 100.0);
+        assertEquals(startNs + 8 * SECOND_NS, run.progress().lastNormalDueNs);
+    }
+
     @Test
     void shouldShowAStallInTheLatencyOfAllThatWasDueInIt()
     {

@@ -181,7 +181,18 @@ public final class ExchangeParts
     /** The command line of the load client: the instance's endpoints and key files, followed by {@code options}. */
     public List<String> loadCommand(final List<String> options)
     {
-        return loadCommand(java("load").quickCompiler(), "io.lockstep.benchmarks.load.LoadClient", options);
+        final List<String> arguments = new ArrayList<>(options);
+        if (options.stream().noneMatch(List.of("-h", "--help")::contains))
+        {
+            final PortLayout ports = instance.settings().ports();
+            for (int id = 0; id < ports.nodes().size(); id++)
+            {
+                arguments.add("--node-urls=http://" + ports.nodeHost(id) + ':' + ports.nodeHttp(id));
+                arguments.add("--snapshot-trigger=" + SnapshotRequester.triggerFile(instance, id));
+            }
+            arguments.add("--has-overlay=" + instance.hasOverlay());
+        }
+        return loadCommand(java("load").quickCompiler(), "io.lockstep.benchmarks.load.LoadClient", arguments);
     }
 
     /** Like {@link #loadCommand(List)}, for a benchmark that takes the load client's endpoints. */

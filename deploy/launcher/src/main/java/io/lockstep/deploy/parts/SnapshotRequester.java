@@ -8,6 +8,7 @@ import io.lockstep.settings.Endpoint;
 import io.lockstep.status.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -104,11 +105,16 @@ public final class SnapshotRequester
         return askable.stream().mapToLong(this::position).min().orElse(NONE);
     }
 
+    static Path triggerFile(final Instance instance, final int node)
+    {
+        return instance.data(Instance.node(node)).resolve("take-snapshot");
+    }
+
     private static void ask(final Instance instance, final int node)
     {
         try
         {
-            Files.write(instance.data(Instance.node(node)).resolve("take-snapshot"), new byte[0]);
+            Files.write(triggerFile(instance, node), new byte[0]);
         }
         catch (final IOException ex)
         {

@@ -31,7 +31,8 @@ import java.util.concurrent.Callable;
         "All further options go to the load client; load --help lists them. For example:",
         "  deploy/lockstep load --transport sbe --rate 1000 --duration 60 --rows",
         "  deploy/lockstep load --transport http --rate 1000 --duration 60 --rows",
-        "  deploy/lockstep load --find-max --rate 2000 --duration 60"})
+        "  deploy/lockstep load --flow realistic --rate 50000 --bystander",
+        "  deploy/lockstep load --find-max --hold --plot held.svg"})
 public final class LoadCommand implements Callable<Integer>
 {
     @Mixin
