@@ -34,8 +34,19 @@ public interface EventRecorder extends ModelObserver
     {
     }
 
-    /** Blocks until all that has been recorded is durable. Callable from any thread. */
-    default void sync()
+    /** Whether it must get no further command for now, because its disk is behind. */
+    default boolean isFull()
     {
+        return false;
+    }
+
+    /**
+     * Blocks until all that has been recorded is durable, or lost. Callable from any thread.
+     *
+     * @return false if the disk has not answered in time.
+     */
+    default boolean sync()
+    {
+        return true;
     }
 }

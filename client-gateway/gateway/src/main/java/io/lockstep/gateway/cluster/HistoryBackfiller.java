@@ -39,6 +39,7 @@ final class HistoryBackfiller implements AutoCloseable
     private final EventFeed tail;
     private final LongSupplier gatewayEventSeq;
     private final LongPredicate fitsHeap;
+    private final EventRecorder recorder;
     private final Thread thread = Threads.daemon("history-reader", this::run);
     private volatile State state = State.READING;
     private volatile boolean isClosed;
@@ -47,10 +48,16 @@ final class HistoryBackfiller implements AutoCloseable
      * @param model the second model, which {@code tail} feeds.
      * @param gatewayEventSeq supplies the last event of the gateway's model.
      * @param fitsHeap whether a second model of the given bytes fits beside the gateway's.
+     * @param recorder follows the second model. The thread pauses while it is full.
      */
     HistoryBackfiller(
-        final ReadModel model, final EventFeed tail, final LongSupplier gatewayEventSeq, final LongPredicate fitsHeap)
+        final ReadModel model,
+        final EventFeed tail,
+        final LongSupplier gatewayEventSeq,
+        final LongPredicate fitsHeap,
+        final EventRecorder recorder)
     {
+        this.recorder = recorder;
         this.fitsHeap = fitsHeap;
         this.model = model;
         this.tail = tail;
@@ -91,7 +98,7 @@ final class HistoryBackfiller implements AutoCloseable
             while (!isClosed && model.eventSeq() + NEAR < gatewayEventSeq.getAsLong())
             {
                 final long beginNs = System.nanoTime();
-                final int work = tail.poll(EVENT_LIMIT);
+                final int work = recorder.isFull() ? 0 : tail.poll(EVENT_LIMIT);
                 LockSupport.parkNanos(0 == work ? PAUSE_NS : System.nanoTime() - beginNs);
                 if (0 == ++rounds % POLLS_PER_HEAP_CHECK && !fitsHeap.test(model.heapBytes()))
                 {

@@ -129,7 +129,7 @@ final class ModelSaver implements AutoCloseable
             output.write(image);
             if (!isMore)
             {
-                recorder.sync();
+                syncRecorder();
                 output.finish(lastHash);
                 neededEventSeq = begin.eventSeq() + 1;
                 savedEventSeq = neededEventSeq;
@@ -149,6 +149,15 @@ final class ModelSaver implements AutoCloseable
     {
         CloseHelper.quietClose(output);
         output = null;
+    }
+
+    /** A restart from a model that is ahead of the stored reports would have to delete them. */
+    private void syncRecorder() throws IOException
+    {
+        if (!recorder.sync())
+        {
+            throw new IOException("the reports of its events are not stored yet");
+        }
     }
 
     /** Saves the whole model in one go, at shutdown. If the last save was slow, the previous file is kept instead. */
@@ -171,7 +180,7 @@ final class ModelSaver implements AutoCloseable
                 isMore = all.write(image);
                 whole.write(image);
             }
-            recorder.sync();
+            syncRecorder();
             whole.finish(feed.chainHash());
             LOGGER.info("saved the read model to {} at event {}", file, feed.model().eventSeq());
         }

@@ -136,6 +136,12 @@ final class ModelUpdater implements EventHandler
             new Checkpoint(readEventSeq - 1, before, beforeHash) : null;
     }
 
+    /** The last event that has been read. */
+    Checkpoint checkpoint()
+    {
+        return new Checkpoint(readEventSeq, after, afterHash);
+    }
+
     /** The chain hash after the last event. */
     long chainHash()
     {
@@ -193,7 +199,7 @@ final class ModelUpdater implements EventHandler
                 hasCaughtUp = true;
                 if (null != mark)
                 {
-                    mark.beginAt(new Checkpoint(readEventSeq, after, afterHash));
+                    mark.beginAt(checkpoint());
                 }
                 LOGGER.info("read model has caught up at event {}", eventSeq);
             }

@@ -30,6 +30,8 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     /** The second model, which receives the events from before the snapshot. */
     private ModelUpdater older;
     private boolean isRecordingOlder;
+    /** Null while the recorder keeps up. */
+    private ReportBackfiller reports;
 
     /**
      * @param loader must already be looking for a start point.
@@ -68,7 +70,10 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         }
         try
         {
-            return isHistoryNear() ? pollBoth(eventLimit) : tail.poll(eventLimit);
+            final int work = pollReports(eventLimit);
+            // The recorder returns to the model between commands, so the model must not run past the next boundary.
+            final int limit = null != reports && 0 == reports.lag() ? 1 : eventLimit;
+            return work + (isHistoryNear() ? pollBoth(limit) : tail.poll(limit));
         }
         catch (final TailHaltedException | HistoryMismatchException ex)
         {
@@ -79,6 +84,28 @@ final class RestoringEventFeed implements EventFeed, EventHandler
             beginAgain(ex.getMessage(), ex);
             return 1;
         }
+    }
+
+    private int pollReports(final int eventLimit)
+    {
+        if (null == reports)
+        {
+            return 0;
+        }
+        final int work = reports.poll(eventLimit);
+        if (reports.isDone())
+        {
+            LOGGER.info("the backfill of reports has ended at event {}", recorder.eventSeq());
+            closeReports();
+            feed.record(recorder);
+        }
+        return work;
+    }
+
+    private void closeReports()
+    {
+        CloseHelper.quietClose(reports);
+        reports = null;
     }
 
     private void readHistory()
@@ -101,7 +128,8 @@ final class RestoringEventFeed implements EventFeed, EventHandler
                     reader.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
                 });
             history = new HistoryBackfiller(
-                older.model(), olderEvents, feed::eventSeq, (bytes) -> loader.fitsHeap(bytes + feed.heapBytes()));
+                older.model(), olderEvents, feed::eventSeq, (bytes) -> loader.fitsHeap(bytes + feed.heapBytes()),
+                isRecordingOlder ? recorder : EventRecorder.NONE);
         }
     }
 
@@ -153,6 +181,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
 
     private void beginAgain(final String reason, final RuntimeException cause)
     {
+        closeReports();
         closeHistory();
         tail.close();
         tail = null;
@@ -175,6 +204,10 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     {
         start.check(eventSeq, chainHash);
         feed.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
+        if (null == reports && !isRecordingOlder && recorder.isFull() && feed.model().isAtCommandBoundary())
+        {
+            reports = new ReportBackfiller(feed, recorder, tails);
+        }
     }
 
     @Override
@@ -189,13 +222,19 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     @Override
     public int onCycle(final long nowNs)
     {
-        return null != tail && null == history && feed.isSound() ? saver.poll(nowNs, feed) : 0;
+        return maySave() ? saver.poll(nowNs, feed) : 0;
+    }
+
+    /** A restart replays only the events after the saved model, so it must not be ahead of the recorder. */
+    private boolean maySave()
+    {
+        return null != tail && null == history && null == reports && feed.isSound();
     }
 
     @Override
     public boolean isSaving()
     {
-        return saver.isSaving();
+        return null == reports && saver.isSaving();
     }
 
     @Override
@@ -208,11 +247,11 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     public void close()
     {
         loader.close();
-        if (null != tail && null == history && feed.isSound())
+        if (maySave())
         {
             saver.saveAll(feed);
         }
         closeHistory();
-        CloseHelper.quietCloseAll(tail, saver);
+        CloseHelper.quietCloseAll(reports, tail, saver);
     }
 }

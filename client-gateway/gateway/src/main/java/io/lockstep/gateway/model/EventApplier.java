@@ -76,8 +76,15 @@ final class EventApplier implements EventListener
         final EventHeaderDecoder header = view.wrap(buffer, offset).requireKnownOrSkippable().header();
         state.eventSeq = header.eventSeq();
         state.clusterTimeNs = header.clusterTimeNs();
-        EventDispatcher.dispatch(view, this);
-        state.recentEvents.onEvent(view, buffer, offset);
+        if (!state.hasOnlyOrders)
+        {
+            EventDispatcher.dispatch(view, this);
+            state.recentEvents.onEvent(view, buffer, offset);
+        }
+        else if (OrderFork.concerns(view.type()))
+        {
+            EventDispatcher.dispatch(view, this);
+        }
         if (0 != header.lastOfCommand())
         {
             state.isAtCommandBoundary = true;
@@ -97,12 +104,16 @@ final class EventApplier implements EventListener
         return state.eventSeq > state.restoredEventSeq || state.eventSeq > book.restoredEventSeq();
     }
 
-    /** Lets a save in progress copy the order before it changes. Returns whether the event is new to the account. */
+    /** Lets a save or a fork copy the order before it changes. Returns whether the event is new to the account. */
     private boolean beginChange(final long accountId, final long orderId)
     {
         if (null != state.cursor)
         {
             state.cursor.beforeChange(accountId, orderId);
+        }
+        if (null != state.fork)
+        {
+            state.fork.beforeChange(orders.projection.order(orderId));
         }
         return isNewTo(accountId);
     }

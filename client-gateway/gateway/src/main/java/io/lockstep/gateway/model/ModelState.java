@@ -45,6 +45,10 @@ final class ModelState
     ReferenceData referenceData = ReferenceData.EMPTY;
     /** The open orders that a {@link ModelWriter} has yet to write; null while there are none. */
     OpenOrderCursor cursor;
+    /** Null unless a second model follows this one's orders. */
+    OrderFork fork;
+    /** Whether this is such a second model. */
+    boolean hasOnlyOrders;
     HistoryGap missing;
     /** The seed of the candles before each market's first trade. It is configured, and never saved. */
     OptionalLong pastSeed = OptionalLong.empty();

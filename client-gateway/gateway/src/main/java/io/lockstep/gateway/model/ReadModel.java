@@ -32,6 +32,9 @@ public final class ReadModel
 
     static final int INSTRUMENTS_OWN_GROUP = 0;
 
+    /** An event may release the hold of an order that an event just before it has closed. */
+    private static final int FORK_CLOSED_ORDERS = 16;
+
     /** Volatile because other threads call {@link #orderRates()}. */
     private volatile ModelState state;
     private EventApplier applier;
@@ -74,6 +77,26 @@ public final class ReadModel
         {
             state.cancelCollectors.remove(accountId);
         }
+    }
+
+    /**
+     * Returns a model that tells its listener the same about orders as this one does, from the next event on. Nothing
+     * else of it is valid. It must never get an event before this model has. Call it between commands.
+     */
+    public ReadModel forkOrders()
+    {
+        final ReadModel follower = new ReadModel(FORK_CLOSED_ORDERS, 1);
+        follower.state.hasOnlyOrders = true;
+        follower.state.eventSeq = state.eventSeq;
+        follower.state.clusterTimeNs = state.clusterTimeNs;
+        state.fork = new OrderFork(follower.state, state.eventSeq);
+        return follower;
+    }
+
+    /** The result of {@link #forkOrders} must not be used afterwards. */
+    public void endFork()
+    {
+        state.fork = null;
     }
 
     /**
@@ -286,6 +309,7 @@ public final class ReadModel
         other.state.keepBooks(state);
         other.state.listener = state.listener;
         other.state.apiKeys.listen(state.apiKeys.listener());
+        other.state.fork = state.fork;
         other.state.pastSeed = state.pastSeed;
         other.state.enablePast();
         other.state.cancelCollectors.putAll(state.cancelCollectors);

@@ -186,8 +186,14 @@ public final class ReportRecorder implements EventRecorder
     }
 
     @Override
-    public void sync()
+    public boolean isFull()
     {
-        store.sync();
+        return isRecording && store.isFull();
+    }
+
+    @Override
+    public boolean sync()
+    {
+        return store.sync();
     }
 }

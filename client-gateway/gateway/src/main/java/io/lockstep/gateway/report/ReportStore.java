@@ -23,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -36,7 +37,6 @@ public final class ReportStore implements AutoCloseable
     private static final long WRITE_INTERVAL_MS = 200;
     private static final int WRITE_BYTES = 1 << 20;
     private static final int MAX_PENDING_BYTES = 16 << 20;
-    private static final long MAX_WAIT_MS = 1_000;
     private static final long SEGMENT_BYTES = 16 << 20;
     private static final long SEGMENT_AGE_NS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
@@ -62,11 +62,11 @@ public final class ReportStore implements AutoCloseable
     private long pendingEventSeq;
     private long pendingChainHash;
     private long clusterTimeNs;
-    private boolean isDropping;
     private long rolledNs;
     private boolean hasFailed;
     private long failedNs;
     private volatile boolean isVerified;
+    private volatile boolean isFull;
     private volatile long epochId;
     private volatile long sizeBytes;
 
@@ -177,41 +177,32 @@ public final class ReportStore implements AutoCloseable
         pendingChainHash = chainHash;
     }
 
-    /** @param reports for each its accountId, accountSeq, eventSeq and bytes. */
+    /** Whether the disk has fallen so far behind that the caller must stop appending for now. */
+    boolean isFull()
+    {
+        return isFull;
+    }
+
+    /**
+     * Never waits, and takes the reports even if the store {@link #isFull}.
+     *
+     * @param reports for each its accountId, accountSeq, eventSeq and bytes.
+     */
     synchronized void append(
         final ModelSerializer reports, final long eventSeq, final long chainHash, final long timeNs)
     {
         clusterTimeNs = timeNs;
-        if (pending.length() > MAX_PENDING_BYTES && !awaitWrite())
-        {
-            isDropping = true;
-            restartAfter(eventSeq, chainHash);
-            return;
-        }
         if (pending.length() < WRITE_BYTES && pending.length() + reports.length() >= WRITE_BYTES)
         {
             executor.execute(this::write);
         }
         pending.append(reports);
+        if (pending.length() > MAX_PENDING_BYTES)
+        {
+            isFull = true;
+        }
         pendingEventSeq = eventSeq;
         pendingChainHash = chainHash;
-    }
-
-    /** A model that catches up can outrun the disk. A disk that hangs delays the model only once. */
-    private boolean awaitWrite()
-    {
-        try
-        {
-            if (!isDropping)
-            {
-                wait(MAX_WAIT_MS);
-            }
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
-        return pending.length() <= MAX_PENDING_BYTES;
     }
 
     private synchronized Batch take()
@@ -222,8 +213,7 @@ public final class ReportStore implements AutoCloseable
         taken = full;
         pending.clear();
         restart = null;
-        isDropping = false;
-        notifyAll();
+        isFull = false;
         return batch;
     }
 
@@ -353,17 +343,19 @@ public final class ReportStore implements AutoCloseable
         return turn;
     }
 
-    /** Blocks until all reports so far are durable, or logs why they are not. */
-    void sync()
+    /** Blocks until all reports so far are durable, or logs why they are not. Returns false after a timeout. */
+    boolean sync()
     {
         try
         {
             CompletableFuture.runAsync(this::write, executor).thenRunAsync(() -> UncheckedIo.run(log::sync), executor)
                 .orTimeout(SYNC_TIMEOUT_S, TimeUnit.SECONDS).join();
+            return true;
         }
         catch (final CompletionException | RejectedExecutionException ex)
         {
             LOGGER.warn("cannot fsync {}: {}", settings.dir(), ex.toString());
+            return !(ex.getCause() instanceof TimeoutException);
         }
     }
 

@@ -1,0 +1,83 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.function.BiFunction;
+
+/**
+ * Takes a recorder whose disk has fallen behind off the gateway's model, which goes on. It then reads the missed events
+ * again into a fork of that model's orders, as fast as the disk allows. Confined to the agent's thread.
+ */
+final class ReportBackfiller implements AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(ReportBackfiller.class);
+    /** It must gain on a model that is busy. */
+    private static final int EVENTS_PER_MODEL_EVENT = 2;
+
+    private final ModelUpdater gateway;
+    private final ModelUpdater follower = new ModelUpdater();
+    private final EventRecorder recorder;
+    private final BiFunction<Checkpoint, EventHandler, EventFeed> tails;
+    private EventFeed tail;
+    private boolean hasFailed;
+
+    /** Call it between commands. */
+    ReportBackfiller(
+        final ModelUpdater gateway,
+        final EventRecorder recorder,
+        final BiFunction<Checkpoint, EventHandler, EventFeed> tails)
+    {
+        this.gateway = gateway;
+        this.recorder = recorder;
+        this.tails = tails;
+        LOGGER.warn("reports.dir is slow; the reports after event {} will be backfilled", gateway.model().eventSeq());
+        gateway.record(EventRecorder.NONE);
+        follower.begin(gateway.model().forkOrders(), gateway.checkpoint());
+        follower.record(recorder);
+    }
+
+    /** The events that the model has and the recorder lacks. */
+    long lag()
+    {
+        return gateway.model().eventSeq() - follower.model().eventSeq();
+    }
+
+    int poll(final int eventLimit)
+    {
+        if (recorder.isFull() || 0 == lag())
+        {
+            return 0;
+        }
+        try
+        {
+            if (null == tail)
+            {
+                tail = tails.apply(follower.checkpoint(), follower);
+            }
+            return tail.poll((int)Math.min(lag(), (long)EVENTS_PER_MODEL_EVENT * eventLimit));
+        }
+        catch (final RuntimeException ex)
+        {
+            LOGGER.warn("cannot backfill the reports after event {}", follower.model().eventSeq(), ex);
+            hasFailed = true;
+            return 1;
+        }
+    }
+
+    /** Whether the recorder is to follow the gateway's model again. After a failure, its journal then starts anew. */
+    boolean isDone()
+    {
+        return hasFailed || 0 == lag() && gateway.model().isAtCommandBoundary() && !recorder.isFull();
+    }
+
+    @Override
+    public void close()
+    {
+        gateway.model().endFork();
+        CloseHelper.quietClose(tail);
+    }
+}
