@@ -57,7 +57,8 @@ final class ApiKeyKeeper implements AutoCloseable
             agent, configuration.genesisChainId(), configuration.admin().defaults(),
             Path.of(configuration.apiKeysFile() + ".genesis"),
             new BridgeProbe(configuration.watchedProcesses())::hasEvents);
-        agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, maxAgeNs / MIN_PROBES_PER_MAX_AGE), store::whyStale);
+        final long quarterNs = maxAgeNs / MIN_PROBES_PER_MAX_AGE;
+        agent.confirmKeys(Math.min(MAX_PROBE_INTERVAL_NS, quarterNs), quarterNs, store::whyStale);
     }
 
     static ApiKeyStore newStore(

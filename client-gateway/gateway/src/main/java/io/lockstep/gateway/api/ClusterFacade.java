@@ -90,14 +90,42 @@ public final class ClusterFacade
      */
     public CompletableFuture<Void> catchUp(final HttpCall call)
     {
-        return submit(call, new ClusterCommand.QueryOrder(1, 1, 1, null)).thenCompose((outcome) ->
+        return probe(call).thenCompose((ignore) -> read(call, (model) -> null));
+    }
+
+    /** As {@link #catchUp}, but only for the API keys, which do not wait for a lagging model. */
+    public CompletableFuture<Void> catchUpKeys(final HttpCall call)
+    {
+        return probe(call).thenCompose((ignore) -> readKeys(call, () -> null, ClusterFacade::keysAreBehind));
+    }
+
+    private CompletableFuture<Void> probe(final HttpCall call)
+    {
+        return submit(call, new ClusterCommand.QueryOrder(1, 1, 1, null)).thenAccept((outcome) ->
         {
             if (Outcome.Kind.APPLIED != outcome.kind() && Outcome.Kind.REJECTED != outcome.kind())
             {
                 throw ApiErrors.busy("the exchange has not answered a query");
             }
-            return read(call, (model) -> null);
         });
+    }
+
+    /** See {@link AsyncClusterClient#readKeys}. */
+    public <T> CompletableFuture<T> readKeys(final HttpCall call, final Supplier<T> query, final Supplier<T> fallback)
+    {
+        return port.readKeys(call.caller(), query, fallback, call.handOff());
+    }
+
+    /** The fallback of {@link #readKeys} before a command was applied. */
+    public static <T> T keysAreBehind()
+    {
+        throw modelIsBehind();
+    }
+
+    /** See {@link AsyncClusterClient#isFarBehind}. */
+    public boolean isFarBehind()
+    {
+        return port.isFarBehind();
     }
 
     /** Sends a command that must be applied. Any other outcome fails the future with its error response. */
@@ -164,7 +192,7 @@ public final class ClusterFacade
     }
 
     /** See {@link AsyncClusterClient#peek}. Completes with null if the lane is full. */
-    <T> CompletableFuture<T> peek(final HttpCall call, final Function<ReadModel, T> query)
+    public <T> CompletableFuture<T> peek(final HttpCall call, final Function<ReadModel, T> query)
     {
         return port.peek(call.caller(), (model) -> call.metered(() -> query.apply(model)), () -> null, call.handOff());
     }

@@ -63,6 +63,19 @@ public interface AsyncClusterClient
         return read(caller, query, fallback, handOff);
     }
 
+    /** As {@link #read}, but it waits only for the API keys, which may be ahead of the model. */
+    default <T> CompletableFuture<T> readKeys(
+        final Caller caller, final Supplier<T> query, final Supplier<T> fallback, final Executor handOff)
+    {
+        return read(caller, (model) -> query.get(), fallback, handOff);
+    }
+
+    /** Whether the model lags by so much that commands no longer wait for it. */
+    default boolean isFarBehind()
+    {
+        return false;
+    }
+
     /**
      * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid
      * without a {@link #read}, provided that the data it shows has not changed.

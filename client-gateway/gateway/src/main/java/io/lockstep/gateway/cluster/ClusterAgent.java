@@ -4,6 +4,7 @@ import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.ModelQuery.Awaited;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.model.keys.SealedKeys;
@@ -49,6 +50,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private static final long HALT_ORDERING_KEY = Long.MIN_VALUE + 1;
     private static final long ALIVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MAX_AGE_MS = 5_000;
+    private static final long FAR_BEHIND_NS = TimeUnit.MILLISECONDS.toNanos(MAX_AGE_MS);
     private static final String NO_ROOM = "the cluster is not accepting commands (back pressure or no leader)";
 
     private final ModelUpdater feed = new ModelUpdater();
@@ -70,6 +72,8 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private final LongSupplier epochMicros;
     private ClusterLink link;
     private Supplier<String> whyKeysAreStale = () -> null;
+    private long prefetchLagNs = Long.MAX_VALUE;
+    private volatile boolean isFarBehind;
     private volatile Thread thread;
     private volatile boolean isConnected;
     private volatile boolean isClosed;
@@ -125,10 +129,12 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
      * Makes the agent confirm its keys at an interval, and report not ready while they are stale. Without traffic it
      * could not tell an idle cluster from a stalled event stream. Call this before the agent runs.
      *
+     * @param prefetchAfterNs the model's lag from which the keys are read ahead of it.
      * @param whyStale supplies null while the keys are recent enough.
      */
-    public void confirmKeys(final long intervalNs, final Supplier<String> whyStale)
+    public void confirmKeys(final long intervalNs, final long prefetchAfterNs, final Supplier<String> whyStale)
     {
+        prefetchLagNs = prefetchAfterNs;
         answers.probeEvery(intervalNs);
         whyKeysAreStale = whyStale;
     }
@@ -136,20 +142,20 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     @Override
     public SealedKeys sealedKeys()
     {
-        return feed.model().apiKeys();
+        return feed.keys().keys();
     }
 
     @Override
     public long keysAgeNs()
     {
-        return answers.confirmations().ageNs(clock.nanoTime());
+        return answers.keyConfirmations().ageNs(clock.nanoTime());
     }
 
     /** Call this before the agent runs. */
     @Override
     public void listenToKeys(final BiConsumer<SealedKey, SealedKey> listener)
     {
-        feed.model().listenToKeys(listener);
+        feed.keys().listen(listener);
     }
 
     /** Receives the cluster's replies. The link must call it on the agent's thread. */
@@ -185,18 +191,35 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     {
         final long nowNs = clock.nanoTime();
         lastCycleNs = nowNs;
+        answers.onCycle(nowNs);
         int work = pollLink();
         onConnection(link.isConnected(), nowNs);
         work += sendUnsent(nowNs);
         work += takeRequests(nowNs);
         work += feed.poll();
         feed.track(nowNs, answers.seenEventSeq(), answers.isProbed());
-        if (feed.hasCaughtUp() && null == feed.fault())
+        work += followKeys(nowNs);
+        work += answers.finishWaiting(feed.eventSeq(), nowNs, readTimeoutNs, isFarBehind);
+        work += reads.poll(nowNs, isFarBehind);
+        return work;
+    }
+
+    private int followKeys(final long nowNs)
+    {
+        if (!feed.hasCaughtUp() || null != feed.fault())
         {
-            answers.confirmations().onModel(feed.eventSeq());
+            feed.keys().close();
+            return 0;
         }
-        work += answers.finishWaiting(feed.eventSeq(), nowNs, readTimeoutNs);
-        work += reads.poll(nowNs);
+        answers.modelConfirmations().onRead(feed.eventSeq());
+        final long lagNs = answers.modelConfirmations().lagNs(nowNs);
+        final boolean isFar = lagNs > Math.max(FAR_BEHIND_NS, readTimeoutNs);
+        if (isFar != isFarBehind)
+        {
+            isFarBehind = isFar;
+        }
+        final int work = feed.keys().poll(nowNs, lagNs > prefetchLagNs, 0 == lagNs);
+        answers.keyConfirmations().onRead(feed.keys().eventSeq());
         return work;
     }
 
@@ -292,10 +315,16 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         final Supplier<T> fallback,
         final Executor handOff)
     {
-        final ModelQuery<T> read = new ModelQuery<>(query, fallback, true, new CompletableFuture<>());
-        final boolean isReady = feed.hasCaughtUp() && null == feed.fault();
-        admit(PendingRequest.of(caller, read, clock.nanoTime()), isReady, handOff);
-        return read.result();
+        return admit(caller, new ModelQuery<>(query, fallback, Awaited.MODEL, new CompletableFuture<>()), handOff);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> readKeys(
+        final Caller caller, final Supplier<T> query, final Supplier<T> fallback, final Executor handOff)
+    {
+        return admit(
+            caller, new ModelQuery<>((model) -> query.get(), fallback, Awaited.KEYS, new CompletableFuture<>()),
+            handOff);
     }
 
     @Override
@@ -305,9 +334,20 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         final Supplier<T> fallback,
         final Executor handOff)
     {
-        final ModelQuery<T> read = new ModelQuery<>(query, fallback, false, new CompletableFuture<>());
-        admit(PendingRequest.of(caller, read, clock.nanoTime()), true, handOff);
+        return admit(caller, new ModelQuery<>(query, fallback, Awaited.NOTHING, new CompletableFuture<>()), handOff);
+    }
+
+    private <T> CompletableFuture<T> admit(final Caller caller, final ModelQuery<T> read, final Executor handOff)
+    {
+        final boolean isReady = Awaited.NOTHING == read.awaited() || feed.hasCaughtUp() && null == feed.fault();
+        admit(PendingRequest.of(caller, read, clock.nanoTime()), isReady, handOff);
         return read.result();
+    }
+
+    @Override
+    public boolean isFarBehind()
+    {
+        return isFarBehind;
     }
 
     @Override

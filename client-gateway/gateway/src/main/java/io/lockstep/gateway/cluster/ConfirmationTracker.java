@@ -6,9 +6,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tracks how recent the read model is known to be. A probe passes through the Raft log, so its reply names an event
- * that follows every change made before the probe was sent. Once the model has that event, it is as recent as the
- * probe. Only {@link #ageNs} may be called off the agent's thread.
+ * Tracks how recent a reader of the events is known to be. A probe passes through the Raft log, so its reply names an
+ * event that follows every change made before the probe was sent. Once the reader has that event, it is as recent as
+ * the probe. Only {@link #ageNs} may be called off the agent's thread.
  */
 final class ConfirmationTracker
 {
@@ -18,26 +18,32 @@ final class ConfirmationTracker
     private volatile long confirmedNs;
     private volatile boolean isConfirmed;
 
-    private record Reply(long sentNs, long eventSeq)
+    private record Reply(long sentNs, long repliedNs, long eventSeq)
     {
     }
 
-    void onReply(final long sentNs, final long eventSeq)
+    void onReply(final long sentNs, final long repliedNs, final long eventSeq)
     {
         if (MAX_WAITING == waiting.size())
         {
             waiting.removeFirst();
         }
-        waiting.addLast(new Reply(sentNs, eventSeq));
+        waiting.addLast(new Reply(sentNs, repliedNs, eventSeq));
     }
 
-    void onModel(final long eventSeq)
+    void onRead(final long eventSeq)
     {
         while (!waiting.isEmpty() && waiting.peekFirst().eventSeq() <= eventSeq)
         {
             confirmedNs = waiting.removeFirst().sentNs();
             isConfirmed = true;
         }
+    }
+
+    /** The age of the oldest reply whose event the reader lacks, or 0. An outage without replies is no lag. */
+    long lagNs(final long nowNs)
+    {
+        return waiting.isEmpty() ? 0 : Math.max(1, nowNs - waiting.peekFirst().repliedNs());
     }
 
     long ageNs(final long nowNs)

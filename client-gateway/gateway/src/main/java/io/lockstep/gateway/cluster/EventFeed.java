@@ -1,5 +1,8 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+
 /** A source of events, polled by the agent: single-threaded and never blocking for long. */
 interface EventFeed extends AutoCloseable
 {
@@ -12,6 +15,12 @@ interface EventFeed extends AutoCloseable
      */
     default void rejectStart(final String reason)
     {
+    }
+
+    /** Opens another tail of the same events, which the caller polls and closes. Null if the feed has none. */
+    default EventFeed openTail(final Checkpoint checkpoint, final EventHandler handler)
+    {
+        return null;
     }
 
     /** Called between commands, while the model is up to date. */

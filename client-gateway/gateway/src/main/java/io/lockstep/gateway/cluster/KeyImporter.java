@@ -31,7 +31,7 @@ public final class KeyImporter
     /**
      * Imports a key unless the cluster knows it.
      *
-     * @return true once the read model has the cluster's record of the key. False if the key stays in the file: below
+     * @return true once this gateway has the cluster's record of the key. False if the key stays in the file: below
      *     feature level 7, or if the cluster cannot store it. It fails as busy if a cluster that stores keys is silent.
      */
     public CompletableFuture<Boolean> ensure(final Caller caller, final ApiKey key)
@@ -59,7 +59,7 @@ public final class KeyImporter
             return completedFuture(keys.isReplicated() && busy());
         }
         keys.onClusterHasKeys();
-        return port.read(caller, (model) -> null != keys.sealed(key.digest()), KeyImporter::busy, Runnable::run);
+        return port.readKeys(caller, () -> null != keys.sealed(key.digest()), KeyImporter::busy, Runnable::run);
     }
 
     private static boolean busy()

@@ -8,11 +8,15 @@ import java.util.function.Supplier;
 
 /**
  * A pending read of the model. Exactly one of its two functions runs, and completes the future.
- *
- * @param waits whether it runs only once the model has caught up.
  */
-record ModelQuery<T>(Function<ReadModel, T> query, Supplier<T> fallback, boolean waits, CompletableFuture<T> result)
+record ModelQuery<T>(Function<ReadModel, T> query, Supplier<T> fallback, Awaited awaited, CompletableFuture<T> result)
 {
+    /** What must have caught up with the cluster's replies before the query runs. */
+    enum Awaited
+    {
+        NOTHING, KEYS, MODEL
+    }
+
     void run(final ReadModel model)
     {
         complete(() -> query.apply(model));

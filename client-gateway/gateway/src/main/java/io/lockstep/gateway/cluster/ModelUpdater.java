@@ -23,6 +23,7 @@ final class ModelUpdater implements EventHandler
     private static final long ESTIMATE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ReadModel model = new ReadModel();
+    private final KeyPrefetcher keys = new KeyPrefetcher(this);
     private ModelObserver observer = ModelObserver.NONE;
     private EventRecorder recorder = EventRecorder.NONE;
     private volatile boolean isObserved;
@@ -82,10 +83,8 @@ final class ModelUpdater implements EventHandler
         final long endPosition,
         final long chainHash)
     {
-        if (null != mark)
-        {
-            mark.onEvent(buffer, offset, seq, chainHash, after, afterHash);
-        }
+        markSeen(buffer, offset, seq, chainHash, after, afterHash);
+        keys.beforeModelEvent(seq);
         if (seq > model.eventSeq())
         {
             model.apply(buffer, offset);
@@ -96,6 +95,31 @@ final class ModelUpdater implements EventHandler
         after = endPosition;
         afterHash = chainHash;
         readEventSeq = seq;
+    }
+
+    /** See {@link HistoryMark#onEvent}. */
+    void markSeen(
+        final DirectBuffer buffer,
+        final int offset,
+        final long seq,
+        final long chainHash,
+        final long positionBefore,
+        final long hashBefore)
+    {
+        if (null != mark)
+        {
+            mark.onEvent(buffer, offset, seq, chainHash, positionBefore, hashBefore);
+        }
+    }
+
+    EventFeed openTail(final Checkpoint checkpoint, final EventHandler handler)
+    {
+        return feed.openTail(checkpoint, handler);
+    }
+
+    KeyPrefetcher keys()
+    {
+        return keys;
     }
 
     /**
@@ -257,6 +281,7 @@ final class ModelUpdater implements EventHandler
 
     void close()
     {
+        keys.close();
         feed.close();
     }
 

@@ -39,12 +39,14 @@ final class OutcomeAssembler implements ExchangeListener
     private final Long2ObjectHashMap<PendingRequest> pending = new Long2ObjectHashMap<>();
     private final Deque<PendingRequest> waitingForModel = new ArrayDeque<>();
     private final CancelTimestampCache cancelTimes = new CancelTimestampCache();
-    private final ConfirmationTracker confirmations = new ConfirmationTracker();
+    private final ConfirmationTracker keyConfirmations = new ConfirmationTracker();
+    private final ConfirmationTracker modelConfirmations = new ConfirmationTracker();
     private final ReadModel model;
     private final BiConsumer<PendingRequest, Outcome> finisher;
     private final AcceptanceListener acceptances;
     private long probeCorrelationId = NO_PROBE;
     private long probeSentNs;
+    private long cycleNs;
     private long probeIntervalNs = Long.MAX_VALUE;
     private long progressEventSeq;
     private int leaderId = -1;
@@ -85,14 +87,24 @@ final class OutcomeAssembler implements ExchangeListener
         }
     }
 
+    void onCycle(final long nowNs)
+    {
+        cycleNs = nowNs;
+    }
+
     void probeEvery(final long intervalNs)
     {
         probeIntervalNs = intervalNs;
     }
 
-    ConfirmationTracker confirmations()
+    ConfirmationTracker keyConfirmations()
     {
-        return confirmations;
+        return keyConfirmations;
+    }
+
+    ConfirmationTracker modelConfirmations()
+    {
+        return modelConfirmations;
     }
 
     /** Sends the probe if one is due: at start-up, after a reconnect or a lost probe, and at the interval. */
@@ -126,8 +138,11 @@ final class OutcomeAssembler implements ExchangeListener
         return seenEventSeq;
     }
 
-    /** Completes the commands that waited for the model to reach their eventSeq, or that have timed out. */
-    int finishWaiting(final long modelEventSeq, final long nowNs, final long readTimeoutNs)
+    /**
+     * Completes the commands that waited for the model to reach their eventSeq, or that have timed out. A model that
+     * is far behind is awaited only by the command that it is applying.
+     */
+    int finishWaiting(final long modelEventSeq, final long nowNs, final long readTimeoutNs, final boolean isFarBehind)
     {
         if (waitingForModel.isEmpty() || model.eventSeq() != progressEventSeq)
         {
@@ -143,7 +158,9 @@ final class OutcomeAssembler implements ExchangeListener
             // restarts whenever the model advances.
             final long sinceNs =
                 request.command instanceof ClusterCommand.MassCancel ? progressNs : request.submittedNs;
-            if (request.outcome.eventSeq() > modelEventSeq && nowNs - sinceNs < readTimeoutNs)
+            final boolean isInReach =
+                !isFarBehind || model.eventSeq() >= request.outcome.eventSeq() - request.outcome.affectedOrders();
+            if (request.outcome.eventSeq() > modelEventSeq && isInReach && nowNs - sinceNs < readTimeoutNs)
             {
                 break;
             }
@@ -449,7 +466,8 @@ final class OutcomeAssembler implements ExchangeListener
     {
         probeCorrelationId = NO_PROBE;
         isProbed = true;
-        confirmations.onReply(probeSentNs, seenEventSeq);
+        keyConfirmations.onReply(probeSentNs, cycleNs, seenEventSeq);
+        modelConfirmations.onReply(probeSentNs, cycleNs, seenEventSeq);
     }
 
     private void see(final long eventSeq)

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.cluster.Caller.Lane;
+import io.lockstep.gateway.cluster.ModelQuery.Awaited;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.NanoClock;
 
@@ -20,6 +21,7 @@ final class ReadScheduler
     /** Reads that belong to an order or a cancel. They do not queue behind queries. */
     private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
     private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
+    private final Deque<PendingRequest> keyReads = new ArrayDeque<>();
     private final Long2LongCounterMap queryCountsByClient = new Long2LongCounterMap(0);
     private final ModelUpdater feed;
     private final AdmissionControl admission;
@@ -37,13 +39,17 @@ final class ReadScheduler
 
     void add(final PendingRequest request, final long minEventSeq)
     {
-        if (!request.query.waits())
+        if (Awaited.NOTHING == request.query.awaited())
         {
             run(request);
             return;
         }
         request.seenEventSeq = minEventSeq;
-        if (Lane.QUERY == request.caller.lane())
+        if (Awaited.KEYS == request.query.awaited())
+        {
+            keyReads.addLast(request);
+        }
+        else if (Lane.QUERY == request.caller.lane())
         {
             queryReads.addLast(request);
             queryCountsByClient.incrementAndGet(request.caller.clientId());
@@ -59,13 +65,16 @@ final class ReadScheduler
         return queryCountsByClient.containsKey(clientId);
     }
 
-    int poll(final long nowNs)
+    /** @param isFarBehind whether the reads of commands fall back at once, so that no cancel waits in vain. */
+    int poll(final long nowNs, final boolean isFarBehind)
     {
-        return runReads(commandReads, nowNs) + runReads(queryReads, nowNs);
+        return runReads(keyReads, nowNs, readTimeoutNs) +
+            runReads(commandReads, nowNs, isFarBehind ? 0 : readTimeoutNs) + runReads(queryReads, nowNs, readTimeoutNs);
     }
 
     void timeOutAll()
     {
+        keyReads.forEach(this::timeOut);
         commandReads.forEach(this::timeOut);
         queryReads.forEach(this::timeOut);
     }
@@ -82,7 +91,7 @@ final class ReadScheduler
         request.query.run(feed.model());
     }
 
-    private int runReads(final Deque<PendingRequest> reads, final long nowNs)
+    private int runReads(final Deque<PendingRequest> reads, final long nowNs, final long timeoutNs)
     {
         if (reads.isEmpty())
         {
@@ -94,8 +103,9 @@ final class ReadScheduler
         {
             final PendingRequest request = reads.peekFirst();
             // The stream may stall in the middle of a command during a fail-over. Reads must still time out.
-            final boolean isReadable = feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
-            if (!isReadable && null == feed.fault() && nowNs - request.submittedNs < readTimeoutNs)
+            final boolean isReadable = reads == keyReads ? feed.keys().eventSeq() >= request.seenEventSeq :
+                feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
+            if (!isReadable && null == feed.fault() && 0 != timeoutNs && nowNs - request.submittedNs < timeoutNs)
             {
                 break;
             }

@@ -220,6 +220,12 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     }
 
     @Override
+    public EventFeed openTail(final Checkpoint checkpoint, final EventHandler handler)
+    {
+        return tails.apply(checkpoint, handler);
+    }
+
+    @Override
     public int onCycle(final long nowNs)
     {
         return maySave() ? saver.poll(nowNs, feed) : 0;

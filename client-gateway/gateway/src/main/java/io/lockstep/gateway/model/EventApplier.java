@@ -193,15 +193,18 @@ final class EventApplier implements EventListener
     @Override
     public void onClosureChanged(final ClosureChangedDecoder event)
     {
+        state.apiKeys.apply(event);
         switch (event.siteChange())
         {
             case EPOCH_BEGUN ->
             {
                 state.siteEpoch = event.siteEpoch();
-                state.apiKeys.areLocked(true);
                 state.withdrawals.markAll(this::isNewTo, true);
             }
-            case KEYS_UNLOCKED -> state.apiKeys.areLocked(false);
+            case KEYS_UNLOCKED ->
+            {
+                // The exchange stays closed.
+            }
             case FENCE_SET -> state.isFenced = true;
             case FENCE_LIFTED -> state.isFenced = false;
             case HOLDS_CONFIRMED -> onHoldsConfirmed(event);

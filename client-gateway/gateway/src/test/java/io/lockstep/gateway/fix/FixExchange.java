@@ -108,6 +108,11 @@ public final class FixExchange implements AutoCloseable
         return ports.get(kind);
     }
 
+    public KeyGateway gateway()
+    {
+        return gateway;
+    }
+
     /** A QuickFIX/J session. Binance's profile needs an Ed25519 key. */
     public FixClient logOn(final SessionKind kind, final FixProfile profile, final FixKey key, final String... fields)
     {

@@ -3,6 +3,7 @@ package io.lockstep.gateway.websocket;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.gateway.api.HttpFixture;
+import io.lockstep.gateway.cluster.ModelPause;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.sbe.client.GenesisAtLevelEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
@@ -124,6 +125,11 @@ public final class KeyGateway implements AutoCloseable
     {
         Await.until("the gateway gives up", server.startFailure()::isDone);
         return server.startFailure().join().getMessage();
+    }
+
+    ModelPause pauseModel()
+    {
+        return new ModelPause(server);
     }
 
     /** Runs the preflight check of this configuration in a process of its own. Returns its output and exit code. */

@@ -93,7 +93,7 @@ public final class ListenKeyResource
         call.params().requireAllRead();
         // Another gateway may have opened it a moment ago.
         final boolean mayBeNew = keys.isReplicated() && listenKeys.accountOf(name) != call.accountId();
-        final CompletableFuture<Void> known = mayBeNew ? cluster.catchUp(call) : completedFuture(null);
+        final CompletableFuture<Void> known = mayBeNew ? cluster.catchUpKeys(call) : completedFuture(null);
         return known
             .thenCompose((ignore) -> change(call, action, name))
             .thenRun(() -> call.reply(new JsonWriter().beginObject().endObject()));
@@ -121,7 +121,7 @@ public final class ListenKeyResource
         return completedFuture(null);
     }
 
-    /** Completes once the read model has the change. */
+    /** Completes once the change is in force at this gateway. */
     private CompletableFuture<Void> send(
         final HttpCall call, final ListenKeyAction action, final SealedKey key, final Supplier<ApiException> reject)
     {
@@ -131,7 +131,7 @@ public final class ListenKeyResource
             {
                 throw reject.get();
             }
-            return cluster.readOrElse(call, (model) -> null, ClusterFacade::outcomeUnknown);
+            return cluster.readKeys(call, () -> null, ClusterFacade::outcomeUnknown);
         });
     }
 

@@ -166,8 +166,9 @@ public final class ApiKeyResource
         {
             return completedFuture(null);
         }
-        return cluster.read(call, (model) -> null != model.account(accountId))
-            .thenCompose((exists) -> exists ? completedFuture(null) : requireNewAccount(call, accountId));
+        // Accounts are never removed, so a lagging model that has the account will do.
+        return cluster.peek(call, (model) -> model.account(accountId))
+            .thenCompose((account) -> null != account ? completedFuture(null) : requireNewAccount(call, accountId));
     }
 
     /** Checks again for an account that another cluster session may just have created. */

@@ -67,7 +67,7 @@ final class ClusterKeyChanger implements KeyChanger
         final HttpCall call, final String apiKey, final boolean isRotation, final UnaryOperator<ApiKey> change)
     {
         final ApiKeyAction action = isRotation ? ApiKeyAction.ROTATE : ApiKeyAction.CONFIGURE;
-        return cluster.catchUp(call)
+        return cluster.catchUpKeys(call)
             .thenCompose((ignore) -> importFirst(call, keys.file().find(apiKey), change))
             .thenCompose((ignore) -> attempt(call, KeyDigest.of(apiKey), action, change, 1))
             .thenCompose((outcome) -> end(call, apiKey, outcome));
@@ -108,7 +108,7 @@ final class ClusterKeyChanger implements KeyChanger
             call.attributed(KeyCommands.put(name, action, key, seal(key), sealed.version()));
         return cluster.submit(call, command).thenCompose((outcome) ->
             RejectCode.API_KEY_CHANGED != outcome.reject() || MAX_ATTEMPTS == number ? completedFuture(outcome) :
-            cluster.read(call, (model) -> number + 1)
+            cluster.readKeys(call, () -> number + 1, ClusterFacade::keysAreBehind)
                 .thenCompose((next) -> attempt(call, digest, action, change, next)));
     }
 
@@ -119,7 +119,7 @@ final class ClusterKeyChanger implements KeyChanger
         {
             return revokeWithoutModel(call, apiKey, digest);
         }
-        final CompletableFuture<Void> known = isValid(digest) ? completedFuture(null) : cluster.catchUp(call);
+        final CompletableFuture<Void> known = isValid(digest) ? completedFuture(null) : cluster.catchUpKeys(call);
         final PlainCommand command = KeyCommands.revoke(digest);
         return known
             .thenCompose((ignore) ->
@@ -168,8 +168,8 @@ final class ClusterKeyChanger implements KeyChanger
         {
             throw errorOf(outcome.reject());
         }
-        return cluster.readOrElse(
-            call, (model) -> new Changed(apiKey, outcome.isReplay() || outcome.isDuplicate(), outcome.clusterTimeNs()),
+        return cluster.readKeys(
+            call, () -> new Changed(apiKey, outcome.isReplay() || outcome.isDuplicate(), outcome.clusterTimeNs()),
             ClusterFacade::outcomeUnknown);
     }
 

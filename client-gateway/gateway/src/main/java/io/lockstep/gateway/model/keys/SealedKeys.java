@@ -1,8 +1,10 @@
 package io.lockstep.gateway.model.keys;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.ListenKeyChangedDecoder;
 import io.lockstep.sbe.snapshot.ApiKeyRecordDecoder;
 
@@ -108,6 +110,25 @@ public final class SealedKeys
     {
         final SealedKey key = find(new KeyDigest(event.digestHigh(), event.digestLow()));
         put(key.withListenKey(event.openedTimeNs(), event.expireTimeNs()));
+    }
+
+    public void apply(final ClosureChangedDecoder event)
+    {
+        if (SiteChange.EPOCH_BEGUN == event.siteChange() || SiteChange.KEYS_UNLOCKED == event.siteChange())
+        {
+            areLocked = SiteChange.EPOCH_BEGUN == event.siteChange();
+        }
+    }
+
+    /** A copy without the listener, in time proportional to the number of keys. */
+    public SealedKeys copy()
+    {
+        final SealedKeys copy = new SealedKeys();
+        copy.byDigest.putAll(byDigest);
+        copy.staff.addAll(staff);
+        copy.digests.addAll(digests);
+        copy.areLocked = areLocked;
+        return copy;
     }
 
     public void restore(final ApiKeyRecordDecoder record)

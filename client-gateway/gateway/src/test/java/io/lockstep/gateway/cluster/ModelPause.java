@@ -1,0 +1,42 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.gateway.GatewayServer;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+import java.lang.reflect.Proxy;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.fail;
+
+/** Keeps the events from a running gateway's read model, as if it were minutes behind. All else goes on. */
+public final class ModelPause implements AutoCloseable
+{
+    private volatile boolean isOver;
+
+    public ModelPause(final GatewayServer server)
+    {
+        final ClusterAgent agent = (ClusterAgent)field(field(server, "replays"), "port");
+        agent.peek(Caller.ANONYMOUS, (model) -> intercept(agent.feed()), () -> fail("shed"), Runnable::run).join();
+    }
+
+    private static Object field(final Object owner, final String name)
+    {
+        return assertDoesNotThrow(
+            () -> ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField(name), owner).get());
+    }
+
+    private Object intercept(final ModelUpdater updater)
+    {
+        final Object feed = field(updater, "feed");
+        updater.attach((EventFeed)Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[]{EventFeed.class},
+            (proxy, method, args) -> !isOver && "poll".equals(method.getName()) ? 0 : method.invoke(feed, args)));
+        return feed;
+    }
+
+    @Override
+    public void close()
+    {
+        isOver = true;
+    }
+}

@@ -1,0 +1,112 @@
+package io.lockstep.gateway.websocket;
+
+import io.lockstep.gateway.cluster.ModelPause;
+import io.lockstep.gateway.fix.FixClient;
+import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.fix.FixKey;
+import io.lockstep.gateway.fix.FixProfile;
+import io.lockstep.gateway.fix.SessionKind;
+import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import io.lockstep.testing.Await;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static io.lockstep.gateway.fix.FixExchange.ADMIN;
+import static io.lockstep.gateway.fix.FixExchange.ALICE;
+import static io.lockstep.gateway.fix.FixExchange.BOB;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Timeout(120)
+class LaggingModelTest
+{
+    private static final long MAX_AGE_MS = 8_000;
+    private static final String KEYS = "/api/v1/admin/api-keys";
+    private static final String ORDER = "/api/v3/order";
+    private static final String OPEN_ORDERS = "/api/v3/openOrders";
+    private static final String SYMBOL = "symbol=BTCUSDT";
+    private static final Pattern LAG = Pattern.compile("is (\\d+) ms behind");
+
+    @Test
+    void shouldTakeCancelsAndFollowKeysWhileTheModelLags(@TempDir final Path directory)
+    {
+        final Map<String, String> settings = Map.of("api.keys.max.age.ms", "" + MAX_AGE_MS, "read.timeout.ms", "5000");
+        try (FixExchange exchange = new FixExchange(directory, settings);
+            FixClient fix = exchange.logOn(SessionKind.ORDER_ENTRY, FixProfile.PLAIN, ALICE);
+            ApiClient socket = new ApiClient(exchange.gateway().port, ""))
+        {
+            for (final String id : List.of("http", "socket", "fix", "rest"))
+            {
+                place(exchange, ALICE, id);
+                fix.next("8", "11=" + id, "150=0");
+            }
+            place(exchange, BOB, "bob");
+            final ModelPause pause = exchange.gateway().pauseModel();
+            try (pause)
+            {
+                place(exchange, BOB, "unseen");
+                Await.until("the model lags", () -> lagMs(exchange) > MAX_AGE_MS);
+
+                assertCancelled(exchange.ok(ALICE, "DELETE", ORDER, SYMBOL + "&origClientOrderId=http"));
+                assertCancelled(socket.askSigned(
+                    "order.cancel", Map.of("symbol", "\"BTCUSDT\"", "origClientOrderId", "\"socket\""),
+                    ALICE.forHttp()));
+                fix.send("F", "11=cancel|41=fix|55=BTCUSDT|54=1");
+                fix.send("q", "11=all|530=7");
+                fix.next("r", "11=all", "533=1");
+                final HttpResponse<String> all = exchange.signed(BOB, "DELETE", OPEN_ORDERS, SYMBOL);
+                assertEquals(200, all.statusCode(), all.body());
+                assertEquals(Optional.of("2"), all.headers().firstValue("X-Cancelled-Orders"));
+
+                assertFollowsKeys(exchange);
+            }
+            exchange.gateway().awaitReady();
+            assertEquals("[]", exchange.ok(ALICE, "GET", OPEN_ORDERS, SYMBOL));
+            assertEquals(401, exchange.signed(BOB, "GET", OPEN_ORDERS, SYMBOL).statusCode());
+            for (final String id : List.of("http", "socket", "fix", "rest"))
+            {
+                assertEquals("4", FixClient.get(fix.next(), 150), id);
+            }
+        }
+    }
+
+    private static void assertFollowsKeys(final FixExchange exchange)
+    {
+        final String created = exchange.ok(ADMIN, "POST", KEYS, "accountId=1002&permissions=READ,TRADE");
+        final NewKey key = new NewKey(KeyGateway.field(created, "apiKey"), KeyGateway.field(created, "secret"));
+        assertEquals("[]", KeyGateway.ok(exchange.gateway().signed("DELETE", OPEN_ORDERS, SYMBOL, key)));
+
+        try (FixClient session = exchange.logOn(SessionKind.ORDER_ENTRY, FixProfile.PLAIN, BOB))
+        {
+            exchange.ok(ADMIN, "DELETE", KEYS, "apiKey=" + BOB.apiKey());
+            assertEquals(401, exchange.signed(BOB, "DELETE", OPEN_ORDERS, SYMBOL).statusCode());
+            Await.until("the revoked key's session ends", () -> !session.session().isLoggedOn());
+        }
+    }
+
+    private static void place(final FixExchange exchange, final FixKey key, final String id)
+    {
+        exchange.ok(key, "POST", ORDER,
+            SYMBOL + "&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=90&newClientOrderId=" + id);
+    }
+
+    private static long lagMs(final FixExchange exchange)
+    {
+        final Matcher lag = LAG.matcher(exchange.get("/readyz"));
+        return lag.find() ? Long.parseLong(lag.group(1)) : 0;
+    }
+
+    private static void assertCancelled(final String json)
+    {
+        assertTrue(json.contains("\"status\":\"CANCELED\""), json);
+    }
+}
