@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks;
 
+import io.lockstep.benchmarks.replay.CoreStarter;
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
@@ -52,7 +53,7 @@ public final class CoreFixture
         this.machine = new ExchangeStateMachine(events);
         this.beforeCommand = beforeCommand;
         this.afterCommand = afterCommand;
-        apply(nowNs, () -> machine.genesis(CHAIN_ID));
+        apply(nowNs, () -> CoreStarter.start(machine, CHAIN_ID));
         apply(nowNs, () -> machine.createAsset(new Asset(1, 8, Code16.of("BTC"))));
         apply(nowNs, () -> machine.createAsset(new Asset(2, 8, Code16.of("USDT"))));
         apply(nowNs, () -> machine.createInstrument(new InstrumentDefinition(

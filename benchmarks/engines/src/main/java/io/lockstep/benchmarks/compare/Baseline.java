@@ -5,9 +5,11 @@ import picocli.CommandLine.ParameterException;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * A module of another checkout, such as the last release, that a benchmark runs in its own rounds.
@@ -23,6 +25,9 @@ public record Baseline(String classpath)
 
     /** With fewer rounds, noise alone would often look like a loss. */
     public static final int MIN_ROUNDS = 5;
+
+    private static final String STARTER_CLASS = "io/lockstep/benchmarks/replay/CoreStarter.class";
+    private static final String MARKET_CLASS = "io/lockstep/benchmarks/replay/StreamSymbolMapper.class";
 
     /** @throws ParameterException if the checkout is not built, or the rounds are too few. */
     public static Baseline of(final Path checkout, final String module, final int rounds, final CommandLine command)
@@ -57,6 +62,29 @@ public record Baseline(String classpath)
     {
         return String.join(File.pathSeparator, location(benchmark), location(Baseline.class), classpath,
             System.getProperty("java.class.path"));
+    }
+
+    /**
+     * Returns this baseline with a core benchmark that runs its newest feature level. That of releases up to 0.7.0 runs
+     * level 0. Only the classes that open its market are replaced, because the others depend on the core's internals.
+     *
+     * @param folder receives those classes.
+     */
+    Baseline atNewestLevel(final Path folder) throws IOException
+    {
+        if (Files.exists(Path.of(classpath.split(File.pathSeparator)[0], STARTER_CLASS)))
+        {
+            return this;
+        }
+        for (final String name : List.of(STARTER_CLASS, MARKET_CLASS))
+        {
+            try (InputStream ours = Baseline.class.getResourceAsStream('/' + name))
+            {
+                Files.createDirectories(folder.resolve(name).getParent());
+                Files.write(folder.resolve(name), ours.readAllBytes());
+            }
+        }
+        return new Baseline(folder.toAbsolutePath() + File.pathSeparator + classpath);
     }
 
     private static String location(final Class<?> type)

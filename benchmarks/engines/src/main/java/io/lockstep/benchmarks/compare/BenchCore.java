@@ -167,8 +167,8 @@ public final class BenchCore implements Callable<Integer>
         final EngineCommandFactory java =
             new EngineCommandFactory(javaHome.resolve("bin").resolve("java").toString(), feature,
             exchangeCoreClasspath, Files.createDirectories(work.resolve("tmp").toAbsolutePath()),
-            null == baselineDir ? null :
-            Baseline.of(baselineDir, "benchmarks/engines", roundCount, spec.commandLine()));
+            null == baselineDir ? null : Baseline.of(baselineDir, "benchmarks/engines", roundCount, spec.commandLine())
+            .atNewestLevel(work.resolve("baseline-classes")));
         try (WorkloadRepository streams = new WorkloadRepository(java, work.resolve("streams"), given))
         {
             final MeasurementRunner measurements =

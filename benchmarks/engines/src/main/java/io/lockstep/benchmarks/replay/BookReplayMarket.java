@@ -69,8 +69,8 @@ final class BookReplayMarket implements ReplayMarket
     @Override
     public void open(final ExchangeStateMachine machine, final InstrumentRules rules)
     {
-        machine.advanceTime(1);
-        machine.genesis(1);
+        machine.advanceTime(PreparedCommands.OPENING_TIME_NS);
+        CoreStarter.start(machine, 1);
         machine.createAsset(new Asset(BASE, 0, Code16.of("BASE")));
         machine.createAsset(new Asset(QUOTE, 0, Code16.of("QUOTE")));
         machine.createInstrument(new InstrumentDefinition(

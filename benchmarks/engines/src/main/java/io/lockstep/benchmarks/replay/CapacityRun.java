@@ -100,7 +100,7 @@ public final class CapacityRun
     private void open()
     {
         begin();
-        machine.genesis(1);
+        CoreStarter.start(machine, 1);
         machine.createAsset(new Asset(BASE, 0, Code16.of("BASE")));
         machine.createAsset(new Asset(QUOTE, 0, Code16.of("QUOTE")));
         machine.createInstrument(new InstrumentDefinition(

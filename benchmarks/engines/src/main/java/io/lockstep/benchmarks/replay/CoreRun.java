@@ -72,7 +72,7 @@ final class CoreRun implements TimedRun
         machine = new ExchangeStateMachine(events);
         if (null != encoded)
         {
-            encoded.beginCommand(1);
+            encoded.beginCommand(PreparedCommands.OPENING_TIME_NS);
         }
         market.open(machine, rules);
         ClosedOrderPreloader.placeIn(machine);

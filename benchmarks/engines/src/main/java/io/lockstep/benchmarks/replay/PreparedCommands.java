@@ -32,6 +32,8 @@ final class PreparedCommands
     static final int WITHDRAW = 6;
     static final int CREATE_ACCOUNT = 7;
     static final int MOVE = 8;
+    /** The cluster time of the set-up. It is close to the first command's, because the core would notice a leap. */
+    static final long OPENING_TIME_NS = 1_699_999_999_000_000_000L;
 
     private static final int LONGS_PER_COMMAND = 6;
     /** Packed, from the lowest bit: three bytes of enum codes, the kind, the label, then the instrument id. */
@@ -45,7 +47,7 @@ final class PreparedCommands
     private static final int LABEL_SHIFT = 32;
     private static final int INSTRUMENT_SHIFT = 40;
     private static final long TIME_STEP_NS = 1_000;
-    private static final long START_TIME_NS = 1_700_000_000_000_000_000L;
+    private static final long START_TIME_NS = OPENING_TIME_NS + 1_000_000_000L;
 
     private final PlaceOrder place = new PlaceOrder();
     private final OrderReference cancel = new OrderReference();

@@ -131,8 +131,8 @@ final class StreamSymbolMapper implements ReplayMarket
     @Override
     public void open(final ExchangeStateMachine machine, final InstrumentRules rules)
     {
-        machine.advanceTime(1);
-        machine.genesis(1);
+        machine.advanceTime(PreparedCommands.OPENING_TIME_NS);
+        CoreStarter.start(machine, 1);
         assetByCurrency.forEach((currency, assetId) ->
             machine.createAsset(new Asset(assetId, ASSET_SCALE, Code16.of("C" + assetId))));
         for (int symbol = 0; symbol < stream.symbolCount(); symbol++)
