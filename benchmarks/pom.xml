@@ -39,6 +39,58 @@
         </executions>
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+      <plugin>
+        <!-- JMH's executable jar, beside the module's own. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <outputFile>${project.build.directory}/benchmarks.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <!-- No JMH benchmark needs the bridge, whose libraries would slow every build. -->
+              <artifactSet>
+                <includes>
+                  <include>io.lockstep</include>
+                  <include>io.aeron</include>
+                  <include>org.agrona</include>
+                  <include>org.hdrhistogram</include>
+                  <include>org.slf4j</include>
+                  <include>ch.qos.logback</include>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
+                  <include>org.openjdk.jmh</include>
+                  <include>net.sf.jopt-simple</include>
+                  <include>org.apache.commons:commons-math3</include>
+                </includes>
+                <excludes><exclude>io.lockstep:settlement-bridge</exclude></excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <mainClass>org.openjdk.jmh.Main</mainClass>
+                  <!-- For -f 0. A fork gets them from ForkOptions. -->
+                  <manifestEntries><Add-Opens>java.base/jdk.internal.misc java.base/java.util.zip</Add-Opens></manifestEntries>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.txt</resource>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

@@ -2,7 +2,6 @@ package io.lockstep.benchmarks;
 
 import io.lockstep.benchmarks.replay.CoreStarter;
 import io.lockstep.core.CommandOutcome;
-import io.lockstep.core.ExchangeEvents;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.command.MoneyCommand;
 import io.lockstep.core.command.OrderReference;
@@ -27,14 +26,16 @@ public final class CoreFixture
 {
     /** The price at which the orders of {@link #trade} match. */
     public static final long MIDDLE = 5_000_000;
-
-    private static final int ACCOUNTS = 1_000;
-    private static final long FIRST_ACCOUNT_ID = 1001;
-    private static final long FUNDS = 1_000_000_000_000_000L;
-    private static final long QUANTITY = 100;
-    private static final int FEE_PPM = 2_000;
+    public static final long QUANTITY = 100;
+    public static final int INSTRUMENT_ID = 1;
+    public static final int ACCOUNTS = 1_000;
+    public static final long FIRST_ACCOUNT_ID = 1001;
+    public static final int MAX_ORDERS_PER_ACCOUNT = 10_000;
     /** The chain id in the fixture's Genesis. */
     public static final long CHAIN_ID = 4711;
+
+    private static final long FUNDS = 1_000_000_000_000_000L;
+    private static final int FEE_PPM = 2_000;
 
     private final ExchangeStateMachine machine;
     private final LongConsumer beforeCommand;
@@ -44,26 +45,31 @@ public final class CoreFixture
     private long sequence;
 
     /**
+     * @param machine a new one.
      * @param beforeCommand receives each command's cluster time before the command is applied.
      * @param nowNs cluster time of the set-up commands.
      */
     public CoreFixture(
-        final ExchangeEvents events, final LongConsumer beforeCommand, final Runnable afterCommand, final long nowNs)
+        final ExchangeStateMachine machine,
+        final LongConsumer beforeCommand,
+        final Runnable afterCommand,
+        final long nowNs)
     {
-        this.machine = new ExchangeStateMachine(events);
+        this.machine = machine;
         this.beforeCommand = beforeCommand;
         this.afterCommand = afterCommand;
         apply(nowNs, () -> CoreStarter.start(machine, CHAIN_ID));
         apply(nowNs, () -> machine.createAsset(new Asset(1, 8, Code16.of("BTC"))));
         apply(nowNs, () -> machine.createAsset(new Asset(2, 8, Code16.of("USDT"))));
         apply(nowNs, () -> machine.createInstrument(new InstrumentDefinition(
-            1, Code16.of("BTC_USDT"), 1, 2, 2, 6, 1, 1, 1_000_000_000L, 1, 1, 1_000_000_000_000L, 0, Long.MAX_VALUE / 4,
-            NULL_VALUE, 10_000, FEE_PPM / 2, FEE_PPM, 0, InstrumentStatus.TRADING)));
+            INSTRUMENT_ID, Code16.of("BTC_USDT"), 1, 2, 2, 6, 1, 1, 1_000_000_000L, 1, 1, 1_000_000_000_000L, 0,
+            Long.MAX_VALUE / 4, NULL_VALUE, MAX_ORDERS_PER_ACCOUNT, FEE_PPM / 2, FEE_PPM, 0,
+            InstrumentStatus.TRADING)));
         for (long accountId = FIRST_ACCOUNT_ID; accountId < FIRST_ACCOUNT_ID + ACCOUNTS; accountId++)
         {
             open(accountId, nowNs);
         }
-        place.instrumentId = 1;
+        place.instrumentId = INSTRUMENT_ID;
         place.orderType = OrderType.LIMIT;
         place.timeInForce = TimeInForce.GTC;
         place.selfTradePrevention = SelfTradePrevention.EXPIRE_TAKER;
@@ -72,7 +78,7 @@ public final class CoreFixture
         place.stopPrice = NULL_VALUE;
         place.displayQuantity = NULL_VALUE;
         place.expireTimeNs = NULL_VALUE;
-        cancel.instrumentId = 1;
+        cancel.instrumentId = INSTRUMENT_ID;
         cancel.orderId = NULL_VALUE;
     }
 

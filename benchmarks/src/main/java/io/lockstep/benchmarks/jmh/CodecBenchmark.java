@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.jmh;
 
+import io.lockstep.benchmarks.ForkOptions;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.NewOrderEncoder;
@@ -30,11 +31,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/** Measures encoding and decoding a command, and encoding, decoding and chain-hashing an event. */
+/**
+ * Measures encoding and decoding a command, and encoding, decoding and chain-hashing an event. A sample includes a read
+ * of the clock, which takes about as long. The average does not.
+ */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
+@BenchmarkMode({Mode.AverageTime, Mode.SampleTime})
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(2)
+@Fork(value = 2, jvmArgsPrepend = {ForkOptions.OPEN_UNSAFE, ForkOptions.OPEN_CHECKSUMS})
 @Warmup(iterations = 5, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class CodecBenchmark

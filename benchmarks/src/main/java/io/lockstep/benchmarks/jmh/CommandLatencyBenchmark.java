@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.jmh;
 
+import io.lockstep.benchmarks.ForkOptions;
 import io.lockstep.service.ScratchExchange;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -23,13 +24,19 @@ import java.util.concurrent.TimeUnit;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Fork(1)
+@Fork(value = 1, jvmArgsPrepend = {ForkOptions.OPEN_UNSAFE, ForkOptions.OPEN_CHECKSUMS})
 @Warmup(iterations = 1, time = 4)
 @Measurement(iterations = 1, time = 1)
 public class CommandLatencyBenchmark
 {
-    /** One of {@link ScratchExchange#commandNames}. */
-    @Param("matching order")
+    /** All of {@link ScratchExchange#commandNames}. */
+    @Param({
+        "resting order", "order query", "move", "amendment", "renaming amendment", "replace", "cancel",
+        "rejected order", "rejected request", "GTD order", "iceberg", "matching order", "IOC order", "FOK order",
+        "unfillable FOK order", "market order", "gateway order", "OCO list", "list cancel", "order with options",
+        "order with fields", "OTOCO list", "trailing stop", "quotes", "changed quotes", "dead man's switch",
+        "mass cancel", "deposit", "withdrawal", "transfer", "withdrawal hold", "withdrawal completion", "adjustment",
+        "balance query", "settlement ack"})
     public String command;
 
     private final ScratchExchange exchange = new ScratchExchange();

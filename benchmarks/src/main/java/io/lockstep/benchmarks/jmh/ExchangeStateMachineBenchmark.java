@@ -1,6 +1,8 @@
 package io.lockstep.benchmarks.jmh;
 
 import io.lockstep.benchmarks.CoreFixture;
+import io.lockstep.benchmarks.ForkOptions;
+import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.Side;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -25,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(2)
+@Fork(value = 2, jvmArgsPrepend = {ForkOptions.OPEN_UNSAFE, ForkOptions.OPEN_CHECKSUMS})
 @Warmup(iterations = 5, time = 2)
 @Measurement(iterations = 5, time = 2)
 public class ExchangeStateMachineBenchmark
@@ -35,9 +37,10 @@ public class ExchangeStateMachineBenchmark
     private static final long COMMAND_INTERVAL_NS = 1_000;
 
     private final CountingEventSink events = new CountingEventSink();
+    private final ExchangeStateMachine machine = new ExchangeStateMachine(events);
     private long nowNs = 1_700_000_000_000_000_000L;
     private final CoreFixture core = new CoreFixture(
-        events,
+        machine,
         (timeNs) ->
         {
         },
@@ -83,14 +86,14 @@ public class ExchangeStateMachineBenchmark
         return events.closedCount;
     }
 
-    /** Fails if a command was rejected or a trade is missing, because rejects would look deceptively fast. */
+    /** Fails if a command was rejected, a trade is missing or the book has changed its size. */
     @TearDown(Level.Iteration)
     public void checkWork()
     {
-        if (0 != events.rejectedCount || expectedTrades != events.tradeCount)
+        if (0 != events.rejectedCount || expectedTrades != events.tradeCount || 2 * LEVELS != machine.openOrderCount())
         {
             throw new IllegalStateException("rejected " + events.rejectedCount + ", filled " + events.tradeCount +
-                " of " + expectedTrades);
+                " of " + expectedTrades + ", open " + machine.openOrderCount() + " of " + 2 * LEVELS);
         }
     }
 

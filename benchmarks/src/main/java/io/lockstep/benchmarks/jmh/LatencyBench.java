@@ -68,7 +68,8 @@ public final class LatencyBench implements Callable<Integer>
             final String command = result.getParams().getParam("command");
             final Statistics times = result.getPrimaryResult().getStatistics();
             System.out.printf(Locale.ROOT, "| %s | %,.2f | %,.2f | %,.2f | %,d |%n",
-                null == command ? "round trip: " + result.getParams().getParam("nodes") : command,
+                null == command ? "round trip: " + result.getParams().getParam("nodes").replace("-", ", ") :
+                command,
                 times.getPercentile(50), times.getPercentile(99), times.getPercentile(99.9), times.getN());
         }
         return 0;

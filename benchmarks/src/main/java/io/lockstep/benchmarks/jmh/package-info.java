@@ -1,2 +1,2 @@
-/** JMH benchmarks of the codecs and the core, without a cluster. This module's README.md explains how to run them. */
+/** JMH benchmarks of the codecs and the core, without a cluster. docs/internals/benchmarking.md describes them. */
 package io.lockstep.benchmarks.jmh;

@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.settlement;
 
 import io.lockstep.benchmarks.CoreFixture;
+import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.service.StandaloneEventEncoder;
 import io.lockstep.settlement.journal.EventJournal;
 
@@ -23,7 +24,8 @@ final class TradeGenerator implements AutoCloseable
         final StandaloneEventEncoder events =
             new StandaloneEventEncoder((buffer, offset, length, eventSeq, endPosition, chainHash) ->
             journal.append(buffer, offset, length, eventSeq, endPosition, chainHash, CoreFixture.CHAIN_ID));
-        core = new CoreFixture(events.listener(), events::beginCommand, events::endCommand, nowNs());
+        core = new CoreFixture(
+            new ExchangeStateMachine(events.listener()), events::beginCommand, events::endCommand, nowNs());
     }
 
     private static long nowNs()

@@ -1,10 +1,12 @@
 package io.lockstep.benchmarks.jmh;
 
+import io.lockstep.benchmarks.ForkOptions;
 import io.lockstep.benchmarks.cluster.RoundTripBenchmark;
+import io.lockstep.service.ScratchExchange;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -51,6 +53,7 @@ class BenchmarkSmokeTest
         assertEquals(sources, new TreeSet<>(classes()), "classes in META-INF/BenchmarkList");
     }
 
+    /** {@link BenchmarksJarIT} runs the round trip, and {@link BookFixtureTest} the other kinds. */
     @TestFactory
     Stream<DynamicTest> shouldRun()
     {
@@ -59,10 +62,17 @@ class BenchmarkSmokeTest
     }
 
     @Test
-    @Tag("system")
-    void shouldRunThroughThreeNodes() throws RunnerException
+    void shouldGiveEveryForkItsOptions()
     {
-        run(RoundTripBenchmark.class.getName());
+        entries().forEach((entry) -> assertEquals(List.of(ForkOptions.OPEN_UNSAFE, ForkOptions.OPEN_CHECKSUMS),
+            List.copyOf(entry.getJvmArgsPrepend().orElse(List.of())), entry.getUsername()));
+    }
+
+    @Test
+    void shouldSampleEveryCommandOfTheScript() throws NoSuchFieldException
+    {
+        assertEquals(ScratchExchange.commandNames(),
+            List.of(CommandLatencyBenchmark.class.getField("command").getAnnotation(Param.class).value()));
     }
 
     private static Set<String> classes()
@@ -71,7 +81,7 @@ class BenchmarkSmokeTest
             .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Collection<BenchmarkListEntry> entries()
+    static Collection<BenchmarkListEntry> entries()
     {
         return BenchmarkList.defaultList().getAll(
             OutputFormatFactory.createFormatInstance(
@@ -83,6 +93,9 @@ class BenchmarkSmokeTest
     {
         final Collection<RunResult> results = new Runner(new OptionsBuilder()
             .include("^" + className.replace(".", "\\.") + "\\.")
+            .param("orders", "1000")
+            .param("kind", BookCommand.IOC.name())
+            .param("command", "matching order")
             .forks(0)
             .warmupIterations(0)
             .measurementIterations(1)
