@@ -324,8 +324,8 @@ public final class ClusterDirectory
             out.accept("warning: --set " + role.word() + " has no effect without --" + role.word());
             return;
         }
-        SettingsCheck.requireValid(role, RoleSettings.of(cluster, cluster.hosts(role).get(0), role));
-        RoleSettings.requireReachable(cluster, role);
+        SettingsCheck.requireValid(role, RoleSettings.of(cluster, cluster.hosts(role).get(0), role),
+            () -> RoleSettings.requireReachable(cluster, role));
     }
 
     /** They stay in the description, and return with the next upgrade. */

@@ -7,6 +7,7 @@ import io.lockstep.settings.Settings;
 import io.lockstep.settings.SettingsException;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks settings by the rules of the process itself, so that a typo fails before any host has it. Stateless. */
 final class SettingsCheck
@@ -25,7 +27,8 @@ final class SettingsCheck
     {
     }
 
-    static void requireValid(final Role role, final Map<String, String> settings)
+    /** @param clusterCheck runs after the check of each key. Its advice fits a cluster better than the process's. */
+    static void requireValid(final Role role, final Map<String, String> settings, final Runnable clusterCheck)
     {
         final Properties properties = new Properties();
         // The files are on the host, not here, so any readable file stands in for them.
@@ -34,9 +37,12 @@ final class SettingsCheck
         // The launcher does not depend on the processes' modules.
         try (URLClassLoader loader = new URLClassLoader(classpath(role), SettingsCheck.class.getClassLoader()))
         {
-            final Field keys = loader.loadClass(role.configurationClass).getDeclaredField("KEYS");
+            final Class<?> configuration = loader.loadClass(role.configurationClass);
+            final Field keys = configuration.getDeclaredField("KEYS");
             keys.setAccessible(true);
             ((Settings)keys.get(null)).of(properties);
+            clusterCheck.run();
+            requireConsistent(configuration, properties);
         }
         catch (final SettingsException ex)
         {
@@ -48,6 +54,38 @@ final class SettingsCheck
         {
             throw new IllegalStateException(ex);
         }
+    }
+
+    /** Rules over several keys apply when the configuration is built. That also reads the stand-ins, in vain. */
+    private static void requireConsistent(final Class<?> configuration, final Properties properties)
+        throws ReflectiveOperationException
+    {
+        try
+        {
+            if (Stream.of(configuration.getMethods()).anyMatch((method) -> "of".equals(method.getName())))
+            {
+                configuration.getMethod("of", Properties.class).invoke(null, properties);
+            }
+            else
+            {
+                configuration.getConstructor(Properties.class).newInstance(properties);
+            }
+        }
+        catch (final InvocationTargetException ex)
+        {
+            if (ex.getCause() instanceof SettingsException error && !isAboutStandIn(error.getMessage(), properties))
+            {
+                throw error;
+            }
+        }
+    }
+
+    private static boolean isAboutStandIn(final String error, final Properties properties)
+    {
+        final String standIn = JavaHomes.ours().toString();
+        final boolean isAboutOtherKey = error.contains("must be given with") || error.contains("has no effect while");
+        return !isAboutOtherKey &&
+            (error.contains(standIn) || standIn.equals(properties.getProperty(error.split(":", 2)[0])));
     }
 
     /** The process's own advice is its --help, which here would be that of cluster init. */

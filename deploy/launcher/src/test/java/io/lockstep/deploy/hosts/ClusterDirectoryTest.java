@@ -319,6 +319,16 @@ class ClusterDirectoryTest
     }
 
     @Test
+    void shouldRejectKeysThatTheProcessRejectsTogether()
+    {
+        Map.of(
+            "gateway.http.tls.key.file=/etc/lockstep/key.pem", "must be given with http.tls.certificate.file",
+            "feed.websocket.tls.key.file=/etc/lockstep/key.pem", "must be given with websocket.tls.certificate.file",
+            "node.threading=dedicated", "dedicated needs idle")
+            .forEach((setting, error) -> assertFails(error, () -> directory(dir).init(full().set(setting))));
+    }
+
+    @Test
     void shouldGiveAGatewayTheDefaultsOfFixOnlyWithFix() throws IOException
     {
         for (final boolean hasFix : List.of(true, false))
