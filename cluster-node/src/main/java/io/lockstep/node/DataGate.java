@@ -192,9 +192,10 @@ final class DataGate
 
     private String advice()
     {
-        final String restore = "stop all nodes, and run lockstep restore with a backup, an intact node's data.dir" +
+        final String restore = "stop all nodes, and run lockstep restore with a backup, or with the data.dir of " +
+            "a node that does not report this" +
             (finding.logEnd() > 0 && State.INTACT != finding.state() ?
-            ", or " + dataDir + " --before " + BackupVerifier.pointOfDamage(finding) : "");
+            ", or with " + dataDir + " --before " + BackupVerifier.pointOfDamage(finding) : "");
         return 1 == configuration.members().size() ? "There is no other node, so " + restore :
             "It does not vote, and waits until the other nodes have a leader. If they cannot elect one, " + restore;
     }

@@ -110,7 +110,7 @@ public final class DefaultsReport
         if (!unchecked.isEmpty())
         {
             out.println("  not checked: " + String.join(", ", unchecked) +
-                " (not running, of an earlier release, or metrics.readers excludes this machine)");
+                " (not started yet, of an earlier release, or metrics.readers excludes this machine)");
         }
     }
 

@@ -21,7 +21,8 @@ class DefaultsReportTest
     private static final String IDS =
         "  execution.ids=event (gateway, gateway2): two reports can share an execution id";
     private static final String UNCHECKED =
-        "  not checked: node1, bridge (not running, of an earlier release, or metrics.readers excludes this machine)";
+        "  not checked: node1, bridge (not started yet, of an earlier release, or " +
+        "metrics.readers excludes this machine)";
 
     private final DefaultsReport report = new DefaultsReport(
         List.of(process("kafka", Map.of()), process("node0", Map.of("eventSeq", 5L, "featureLevel", 8L)),
