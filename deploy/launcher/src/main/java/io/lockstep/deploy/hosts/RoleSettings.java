@@ -72,12 +72,7 @@ final class RoleSettings
         {
             addGatewayKeys(cluster, 0 == index, values);
         }
-        values.putAll(cluster.defaults().settingsOf(role.word()));
-        if (!cluster.hasFix())
-        {
-            // With fix.replace.keeps.order.id, even a gateway without FIX follows chains.
-            values.keySet().removeIf((key) -> key.startsWith("fix."));
-        }
+        values.putAll(cluster.defaults().settingsOf(role.word(), cluster.hasFix()));
         return values;
     }
 

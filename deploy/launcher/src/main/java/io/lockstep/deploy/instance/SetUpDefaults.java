@@ -151,4 +151,20 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
         });
         return settings;
     }
+
+    /** As {@link #settingsOf(String)}, but an exchange without FIX keeps every order id for its own order. */
+    public SortedMap<String, String> settingsOf(final String process, final boolean hasFix)
+    {
+        final SortedMap<String, String> settings = settingsOf(process);
+        final ChangedDefault orderId = ChangedDefault.FIX_ORDER_ID;
+        if (!hasFix)
+        {
+            settings.keySet().removeIf((key) -> key.startsWith("fix."));
+            if (orderId.process().equals(process) && settings.containsKey(Defaults.KEY))
+            {
+                settings.put(orderId.key(), orderId.oldValue());
+            }
+        }
+        return settings;
+    }
 }

@@ -38,12 +38,7 @@ record LocalSettings(InstanceSettings settings, SmallMachineOverlay overlay)
             // The keyspace's definition names the embedded store's data centre.
             values.keySet().removeIf((key) -> key.startsWith("cql.keyspace."));
         }
-        values.putAll(instance.defaults().settingsOf(role.word()));
-        if (!instance.hasFix())
-        {
-            // With fix.replace.keeps.order.id, even a gateway without FIX follows chains.
-            values.keySet().removeIf((key) -> key.startsWith("fix."));
-        }
+        values.putAll(instance.defaults().settingsOf(role.word(), instance.hasFix()));
         values.putAll(overlay.settings(role, settings));
         if (ProcessRole.NODE == role)
         {

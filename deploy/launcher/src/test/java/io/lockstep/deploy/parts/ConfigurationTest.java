@@ -5,7 +5,9 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.ScyllaLink;
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.settings.Defaults;
 import io.lockstep.tools.roles.JvmDescription;
 import io.lockstep.tools.roles.NodeEndpoints;
 import io.lockstep.tools.roles.Placement;
@@ -97,6 +99,17 @@ class ConfigurationTest
             List.of(), values(saved, GATEWAY, 0).keySet().stream().filter((key) -> key.startsWith("fix.")).toList());
     }
 
+    @Test
+    void shouldKeepANamedReleaseFromFollowingChainsWithoutFix()
+    {
+        final SetUpDefaults named = new SetUpDefaults(Defaults.V0_8, Map.of(), false);
+
+        assertEquals(Map.of("defaults", "0.8"), named.settingsOf("gateway", true));
+        assertEquals(
+            Map.of("defaults", "0.8", "fix.replace.keeps.order.id", "false"), named.settingsOf("gateway", false));
+        assertEquals(Map.of("defaults", "0.8"), named.settingsOf("node", false));
+    }
+
     /** Whatever is no address, path or count of replicas must be equal, or printed. */
     @ParameterizedTest
     @EnumSource(ProcessRole.class)
@@ -120,7 +133,7 @@ class ConfigurationTest
         final Set<String> placed = new HashSet<>(
             RoleDescription.placed(new LocalPlacement(saved, settings), role, 0).keySet());
         placed.add("operations.processes.file");
-        installed.putAll(saved.defaults().settingsOf(role.word()));
+        installed.putAll(saved.defaults().settingsOf(role.word(), saved.hasFix()));
 
         for (final boolean hasOverlay : List.of(true, false))
         {
