@@ -54,8 +54,8 @@ public final class ExchangeParts
         final InstanceSettings settings = instance.settings();
         final String name = Instance.node(node);
         final Path config = instance.config(name + ".properties");
-        final List<String> command = java(name, ProcessRole.NODE)
-            .lateCompiler()
+        final JvmCommandBuilder java = java(name, ProcessRole.NODE);
+        final List<String> command = (hasStores ? java.lateCompiler() : java.earlyCompiler())
             .options(options)
             .classesFrom(archives, Instance.NODE, 0 == node)
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
@@ -262,7 +262,7 @@ public final class ExchangeParts
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config(name + ".properties");
         final JvmCommandBuilder java = java(name, ProcessRole.GATEWAY);
-        final List<String> command = (hasStores ? java.frugalCompiler() : java.lateCompiler())
+        final List<String> command = (hasStores ? java.frugalCompiler() : java.earlyCompiler())
             // Listen on IPv6 too: many clients resolve localhost to ::1 first.
             .options("-Djava.net.preferIPv4Stack=false")
             .options(options)

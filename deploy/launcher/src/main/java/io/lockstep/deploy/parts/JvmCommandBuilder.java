@@ -22,6 +22,9 @@ final class JvmCommandBuilder
     static final int FEW_CORES = 4;
     static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
+    private static final List<String> LIMITED_INLINING =
+        List.of("-XX:FreqInlineSize=70", "-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=800");
+
     private final List<String> options = new ArrayList<>();
     private final Path java;
     private final Instance instance;
@@ -83,8 +86,16 @@ final class JvmCommandBuilder
      */
     JvmCommandBuilder frugalCompiler()
     {
-        return !hasFewCores() ? this : raiseC2Thresholds(3).options(
-            "-XX:FreqInlineSize=70", "-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=800");
+        return !hasFewCores() ? this : raiseC2Thresholds(3).options(LIMITED_INLINING);
+    }
+
+    /**
+     * On few cores, limits inlining and keeps C2's thresholds, so that a warm-up leaves no profiling code on the hot
+     * path. This suits an exchange without stores, whose first seconds may bring its full load.
+     */
+    JvmCommandBuilder earlyCompiler()
+    {
+        return !hasFewCores() ? this : options(LIMITED_INLINING);
     }
 
     /** Multiplies HotSpot's default thresholds. */

@@ -55,6 +55,11 @@ public record SmallMachineOverlay(Instance instance, boolean hasStores, int core
         if (instance.hasOverlay() && NODE == role)
         {
             values.put("datagram.bytes", "8192");
+            if (!hasStores)
+            {
+                // The nodes start together, so each gets a fraction of a core for its warm-up.
+                values.put("warm.up.ms", "8000");
+            }
             if (hasStores && cores <= JvmCommandBuilder.FEW_CORES && !options.isLowLatency())
             {
                 // Group commit leaves processor time to the stores.
