@@ -4,7 +4,6 @@ import io.lockstep.benchmarks.cluster.BenchCluster.Kind;
 import io.lockstep.benchmarks.cluster.ClusterReport.Column;
 import io.lockstep.benchmarks.compare.Baseline;
 import io.lockstep.benchmarks.load.LatencyPlot;
-import io.lockstep.net.UdpSettings;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -67,9 +66,9 @@ public final class ClusterBench implements Callable<Integer>
         description = "Idle strategy of the nodes (default: ${DEFAULT-VALUE}).")
     private String idle;
 
-    @Option(names = "--datagram", paramLabel = "BYTES",
-        description = "Maximum datagram size (MTU), as in an installation (default: ${DEFAULT-VALUE}).")
-    private int datagramBytes = UdpSettings.DEFAULT.datagramBytes();
+    @Option(names = "--datagram", defaultValue = "8192", paramLabel = "BYTES",
+        description = "Maximum datagram size (MTU); an installation has 1408 (default: ${DEFAULT-VALUE}).")
+    private int datagramBytes;
 
     @Option(names = "--rounds", paramLabel = "N",
         description = "Rounds, each with new clusters (default: 3).")

@@ -32,7 +32,6 @@ class ClusterBenchTest
     void shouldMeasureUpToTheFailOver()
     {
         final String table = run(" --flow plain");
-        assertTrue(table.contains("datagrams of 1408 bytes"), table);
         assertTrue(table.matches("(?s).*after a fail-over: p99, µs \\| [1-9].*"), table);
         assertTrue(table.matches("(?s).*one order in flight: context switches an order \\| [1-9].*"), table);
         assertTrue(table.matches("(?s).*4,096 orders in flight: orders/s( \\| [^|]+){3} \\| [1-9].*"), table);

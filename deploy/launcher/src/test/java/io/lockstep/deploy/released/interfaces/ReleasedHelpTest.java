@@ -40,9 +40,6 @@ class ReleasedHelpTest
     /** Defaults that were changed on purpose. A file that names the old value keeps it. */
     private static final Set<String> CHANGED_DEFAULTS =
         Set.of("idle is park by default", "snapshot.mode is pause by default");
-    /** This default gave figures that no installation reaches. The option still takes the old value. */
-    private static final Map<String, String> CORRECTED_DEFAULTS =
-        Map.of("bench-cluster", "--datagram is 8192 by default");
     private static final Map<String, List<String>> PROCESSES = Map.of(
         "ExchangeNode", List.of("cluster-node", "io.lockstep.node.ExchangeNode"),
         "GatewayServer", List.of("client-gateway/gateway", "io.lockstep.gateway.GatewayServer"),
@@ -100,7 +97,6 @@ class ReleasedHelpTest
         final String command = released.getFileName().toString().replaceAll("^lockstep-?|\\.txt$", "");
         final Set<String> promises = CommandHelp.promises(Files.readString(released));
         promises.removeAll(CommandHelp.promises(help(command)));
-        promises.remove(CORRECTED_DEFAULTS.getOrDefault(command, ""));
         assertEquals(Set.of(), promises, "gone from lockstep " + command);
     }
 
