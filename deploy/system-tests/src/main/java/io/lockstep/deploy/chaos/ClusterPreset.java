@@ -70,7 +70,9 @@ final class ClusterPreset extends Preset
         // The published fail-over times come from this preset, so its nodes have an installation's datagrams.
         instance.setOverlay(false);
         // Disk faults spend their time on starts of nodes, and do not measure the first orders after one.
-        final boolean hasQuickStarts = plan.numbers().keySet().stream().allMatch(DiskFaultExecutor::executes);
+        // Cold nodes are also the easiest to overload.
+        final boolean hasQuickStarts = plan.numbers().keySet().stream()
+            .allMatch((fault) -> DiskFaultExecutor.executes(fault) || ChaosFault.OVERLOAD == fault);
         final Runnable startNodes = () ->
         {
             exchange.up(Topology.NODES.stream().map(Instance::node).collect(Collectors.toSet()));

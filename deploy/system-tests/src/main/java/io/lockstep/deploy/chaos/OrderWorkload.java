@@ -28,6 +28,7 @@ final class OrderWorkload implements Workload
     private Discrepancies found = Discrepancies.NONE;
     private long commandCount;
     private long answerCount;
+    private int floodCount;
 
     /** @param usesGateway true to send orders over HTTP too. */
     OrderWorkload(final Topology topology, final Progress progress, final boolean usesGateway)
@@ -68,6 +69,19 @@ final class OrderWorkload implements Workload
     public void setPaused(final boolean isPaused)
     {
         traffic.setPaused(isPaused);
+    }
+
+    @Override
+    public List<String> overload()
+    {
+        try (OrderFlooder flooder = new OrderFlooder(topology.endpoints(), history("f" + floodCount++)))
+        {
+            final long startNs = System.nanoTime();
+            final FloodTally tally = flooder.flood();
+            tally.onUnknown(traffic.unknownCount(startNs));
+            progress.say(tally.toString());
+            return tally.findings();
+        }
     }
 
     @Override

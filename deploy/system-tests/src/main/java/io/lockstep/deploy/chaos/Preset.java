@@ -118,8 +118,8 @@ abstract class Preset
         {
             final FaultPlan plan =
                 null == options.only() ? FaultPlan.of(column, options.isShort()) : FaultPlan.only(options.only());
-            final Stream<ChaosFault> ofCluster =
-                FaultPlan.Column.CLUSTER == column ? Stream.empty() : DiskFaultExecutor.WITH_WITHDRAWAL.stream();
+            final Stream<ChaosFault> ofCluster = FaultPlan.Column.CLUSTER == column ? Stream.empty() :
+                Stream.concat(DiskFaultExecutor.WITH_WITHDRAWAL.stream(), Stream.of(ChaosFault.OVERLOAD));
             Stream.concat(Stream.of(absent), ofCluster).filter(plan::has).findFirst().ifPresent((fault) ->
             {
                 throw new IllegalArgumentException(fault.words() + " is not possible in this command");

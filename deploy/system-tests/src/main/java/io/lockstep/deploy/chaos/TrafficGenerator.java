@@ -1,39 +1,28 @@
 package io.lockstep.deploy.chaos;
 
 import io.aeron.driver.MediaDriver;
-import io.lockstep.client.ExchangeClient;
-import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.TransferRequest;
 import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.topology.Endpoints;
 import io.lockstep.deploy.chaos.topology.Markets;
 import io.lockstep.deploy.instance.DirectoryTree;
-import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.net.MediaDrivers;
-import io.lockstep.sbe.client.CommandResultDecoder;
-import io.lockstep.sbe.client.ExecutionReportDecoder;
-import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.MarketSetup;
 import io.lockstep.util.Threads;
-import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -48,21 +37,21 @@ final class TrafficGenerator implements AutoCloseable
     /** Seller and buyer never run out of funds. */
     static final long SELLER = new Markets(0).accountId(0);
     static final long BUYER = SELLER + 1;
+    static final long WEALTH = 1_000_000_000_000L;
 
     private static final long POOR = SELLER + 2;
-    private static final long WEALTH = 1_000_000_000_000L;
     private static final int SESSIONS = 2;
     /** The first session sends single commands, and the other bursts of this many, which become batches. */
     private static final int BURST_LENGTH = 5;
     private static final int MAX_IN_FLIGHT = 16;
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
-    private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long FINISH_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(3);
     /** The number of price levels in use. Each sell is followed by a buy at the same price, so the book stays small. */
     private static final int PRICES = 16;
 
     private final Thread thread = Threads.daemon("traffic", this::run);
     private final List<Session> sessions = new ArrayList<>();
+    private final Queue<Long> unknownSentNs = new ConcurrentLinkedQueue<>();
     private final Path aeronDir;
     private final MediaDriver driver;
     private final CommandHistory history;
@@ -133,6 +122,12 @@ final class TrafficGenerator implements AutoCloseable
         return meter;
     }
 
+    /** The commands that were sent from this time on, and have had an unknown outcome. */
+    long unknownCount(final long fromNs)
+    {
+        return unknownSentNs.stream().filter((sentNs) -> sentNs - fromNs >= 0).count();
+    }
+
     void setPaused(final boolean isOn)
     {
         isPaused = isOn;
@@ -181,13 +176,6 @@ final class TrafficGenerator implements AutoCloseable
         }
     }
 
-    /** Logs a client error. The client retries by itself. */
-    private static void log(final Instance instance, final Throwable error)
-    {
-        UncheckedIo.run(() -> Files.writeString(instance.log("clients"), Instant.now() + " " + error + "\n",
-            StandardOpenOption.CREATE, StandardOpenOption.APPEND));
-    }
-
     private TrackedCommand.Kind nextKind()
     {
         final int percent = random.nextInt(100);
@@ -211,29 +199,22 @@ final class TrafficGenerator implements AutoCloseable
     {
         isClosed = true;
         Threads.join(thread, TimeUnit.SECONDS.toMillis(5));
-        sessions.forEach((session) -> CloseHelper.quietClose(session.client));
+        sessions.forEach(Session::close);
         CloseHelper.quietClose(driver);
         DirectoryTree.delete(aeronDir);
     }
 
-    private final class Session extends NoOpListener
+    private final class Session extends TrackedSession
     {
-        private final Map<Long, TrackedCommand> pending = new HashMap<>();
         private final OrderRequest order = new OrderRequest();
         private final TransferRequest transfer = new TransferRequest();
-        private final ExchangeClient client;
         private final int burstLength;
         private long dueCount;
 
         Session(final Endpoints endpoints, final int burstLength)
         {
             this.burstLength = burstLength;
-            client = ExchangeClient.connect(endpoints.session(aeronDir)
-                .connectTimeoutNs(REPLY_TIMEOUT_NS)
-                .replyTimeoutNs(REPLY_TIMEOUT_NS)
-                .maxInFlight(MAX_IN_FLIGHT)
-                .errorHandler((error) -> log(endpoints.instance(), error))
-                .listener(this));
+            connect(endpoints, aeronDir, MAX_IN_FLIGHT);
         }
 
         void onDue()
@@ -251,7 +232,7 @@ final class TrafficGenerator implements AutoCloseable
             final long correlationId = send(kind, history.nextId());
             if (correlationId >= 0)
             {
-                pending.put(correlationId, history.add(kind, nowNs));
+                track(correlationId, history.add(kind, nowNs));
                 tradeCount += TrackedCommand.Kind.SELL == kind || TrackedCommand.Kind.BUY == kind ? 1 : 0;
             }
         }
@@ -271,39 +252,16 @@ final class TrafficGenerator implements AutoCloseable
             };
         }
 
-        private void onAnswer(final long correlationId, final TrackedCommand.Answer answer, final long orderId)
+        @Override
+        void onAnswer(final RejectCode code)
         {
-            final TrackedCommand operation = pending.remove(correlationId);
-            if (null != operation)
-            {
-                operation.onAnswer(answer, orderId, System.nanoTime());
-                meter.onResponse();
-            }
+            meter.onResponse();
         }
 
         @Override
-        public void onExecutionReport(final ExecutionReportDecoder report)
+        void onUnknown(final TrackedCommand command)
         {
-            // Reports for the matched resting orders may come first.
-            if (Bool.TRUE == report.lastOfCommand())
-            {
-                Optional.ofNullable(pending.get(report.correlationId()))
-                    .ifPresent((command) -> command.onAcknowledged(report.eventSeq()));
-                onAnswer(report.correlationId(), TrackedCommand.Answer.APPLIED, report.orderId());
-            }
-        }
-
-        @Override
-        public void onCommandResult(final CommandResultDecoder result)
-        {
-            onAnswer(result.correlationId(),
-                RejectCode.NONE == result.code() ? TrackedCommand.Answer.APPLIED : TrackedCommand.Answer.REJECTED, 0);
-        }
-
-        @Override
-        public void onOutcomeUnknown(final long correlationId, final int templateId)
-        {
-            // Keep the operation pending: a response may still arrive.
+            unknownSentNs.add(command.sentNs());
         }
     }
 }

@@ -107,6 +107,8 @@ public enum ChaosFault
     LEADER_PAUSED(Facility.LONG_LEADER_TIMEOUT),
     /** Two busy loops run for a minute. Any election is needless. */
     CPU_STARVED,
+    /** One SBE client sends far more orders than the exchange can take. */
+    OVERLOAD,
     GATEWAY_KILLED,
     SECOND_GATEWAY_KILLED,
     /** The clients close connections with requests in flight. */

@@ -57,6 +57,7 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         follower-host-lost      5 0   0 0    3 0
         follower-lags          10 0   1 1    8 1
         cpu-starved             0 0   0 0    0 0
+        overload                2 0   0 0    0 0
         followers-paused        0 0   2 1    0 0
         leader-paused           0 0   2 1    0 0
         gateway-killed          0 0   1 1    2 0

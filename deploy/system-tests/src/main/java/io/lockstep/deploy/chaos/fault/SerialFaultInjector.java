@@ -96,6 +96,7 @@ public final class SerialFaultInjector implements FaultInjector
             case BOTH_FEEDS_KILLED -> kill(Instance.FEEDS);
             case CONNECTIONS_CUT -> withoutExit(() -> workload.onFault(fault));
             case CPU_STARVED -> withoutExit(SerialFaultInjector::starve);
+            case OVERLOAD -> withoutExit(this::overload);
             case LEADER_MOVED -> withoutExit(() -> moveLeader((InstalledTopology)topology));
             case NODE_REPLACED -> replaceFollower((InstalledTopology)topology);
             case SETTING_CHANGED -> ((InstalledTopology)topology).changes().changeSetting();
@@ -133,6 +134,15 @@ public final class SerialFaultInjector implements FaultInjector
         final String follower = Instance.node((topology.leader() + 1) % Topology.NODES.size());
         installed.lockstep(follower, "cluster replace");
         return List.of(follower);
+    }
+
+    private void overload()
+    {
+        final List<String> findings = workload.overload();
+        if (!findings.isEmpty())
+        {
+            throw new ViolationException(String.join("; ", findings));
+        }
     }
 
     private static void starve()

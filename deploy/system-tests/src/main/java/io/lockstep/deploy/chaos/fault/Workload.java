@@ -33,6 +33,12 @@ public interface Workload extends AutoCloseable
         throw new UnsupportedOperationException("these clients cannot pause");
     }
 
+    /** Floods the exchange while the clients go on, and returns what went wrong meanwhile. */
+    default List<String> overload()
+    {
+        throw new UnsupportedOperationException("these clients cannot flood");
+    }
+
     /**
      * Stops the clients, prints the round's findings, and returns true if there are none.
      *
