@@ -55,7 +55,7 @@ public class EndpointOptions
     Path apiKeysFile;
 
     @Option(names = "--bridge-url", defaultValue = "http://127.0.0.1:3011", paramLabel = "URL",
-        description = "The settlement bridge, for --rows and --find-max (default: ${DEFAULT-VALUE}).")
+        description = "The settlement bridge, for --rows, --lag and --find-max (default: ${DEFAULT-VALUE}).")
     URI bridgeUrl;
 
     @Option(names = "--answer-timeout", defaultValue = "10", paramLabel = "S",

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 final class RatePlot
 {
     private static final String TITLE = "Latency from when an order was due, ms, by orders offered";
+    private static final double DASH_START = 0.98;
 
     private final NavigableMap<Long, Histogram> latenciesByRate = new TreeMap<>();
 
@@ -29,12 +30,19 @@ final class RatePlot
     /** @param heldRate may be {@link MaxRateSearch#NONE}. */
     String draw(final String subtitle, final long heldRate, final long heldS)
     {
-        final double[] rates = latenciesByRate.keySet().stream().mapToDouble(Long::doubleValue).toArray();
+        final NavigableMap<Double, Histogram> points = new TreeMap<>();
+        latenciesByRate.forEach((rate, latenciesNs) -> points.put(rate.doubleValue(), latenciesNs));
+        if (1 == points.size())
+        {
+            // A line of one point would be invisible.
+            points.put(points.firstKey() * DASH_START, points.firstEntry().getValue());
+        }
+        final double[] rates = points.keySet().stream().mapToDouble(Double::doubleValue).toArray();
         final Plot.Axis x = Plot.Axis.above(List.of(new Plot.Line("", rates, rates)), Unit.RATE);
         final double limit = LatencyPlot.power(RunProgress.LATENCY_LIMIT_NS);
         final List<Plot.Line> lines = new ArrayList<>(List.of(
-            new Plot.Line("p99", rates, percentiles(99)),
-            new Plot.Line("median", rates, percentiles(50)),
+            new Plot.Line("p99", rates, percentiles(points, 99)),
+            new Plot.Line("median", rates, percentiles(points, 50)),
             Plot.Line.upTo(x.labels().lastKey(), "limit of p99", new double[]{limit, limit})));
         final DoubleSummaryStatistics span =
             lines.stream().flatMapToDouble((line) -> Arrays.stream(line.y())).summaryStatistics();
@@ -47,9 +55,9 @@ final class RatePlot
         return Plot.draw(TITLE, List.of(new Plot.Panel(subtitle, x, y, lines)));
     }
 
-    private double[] percentiles(final double percentile)
+    private static double[] percentiles(final NavigableMap<Double, Histogram> points, final double percentile)
     {
-        return latenciesByRate.values().stream()
+        return points.values().stream()
             .mapToDouble((latenciesNs) -> LatencyPlot.power(latenciesNs.getValueAtPercentile(percentile))).toArray();
     }
 }
