@@ -73,6 +73,7 @@ public final class ExchangeStateMachine
     private final ClosureHandler closures;
     private final ApprovalHandler approvals;
     private final CommandPrefetcher prefetcher = new CommandPrefetcher(state);
+    private final KnownIds knownIds = new KnownIds(state);
 
     public ExchangeStateMachine(final ExchangeEvents events)
     {
@@ -627,10 +628,9 @@ public final class ExchangeStateMachine
         return PendingWithdrawals.NONE != pending && state.withdrawals.isUnconfirmed(pending);
     }
 
-    public boolean knowsTransfer(final long accountId, final RequestId transferId)
+    public KnownIds knownIds()
     {
-        return TransferLog.NONE != state.transfers.find(accountId, transferId) ||
-            PendingWithdrawals.NONE != state.withdrawals.find(accountId, transferId);
+        return knownIds;
     }
 
     /** Whether a money command was applied in an earlier epoch. */

@@ -13,11 +13,13 @@ import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.EventArchiveStatus;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.service.status.KeyActivities;
 import io.lockstep.service.status.ProofFailure;
 import io.lockstep.service.status.ServiceCounters;
 import io.lockstep.service.status.ServiceCounters.Stock;
@@ -59,6 +61,15 @@ final class NodeMetrics
         "Messages dropped because their proof of sender was missing, forged or replayed.", "reason");
     private static final Metric SESSIONS_WITHOUT_PROOF = LIST.gauge("lockstep_sessions_without_proof",
         "Open sessions without proof of sender. Any host that reaches the ingress port can send commands in them.");
+    private static final Metric MESSAGE_LIMIT = LIST.gauge(
+        "lockstep_message_limit", "Messages per second of each SBE key without its own limit; 0 if unlimited.");
+    private static final Metric KEY_MESSAGES = LIST.gauge("lockstep_key_messages_per_second",
+        "Messages of the ten busiest SBE keys, as a moving mean over about 10 s. The account is empty for a key with " +
+        "several.", "key", "account");
+    private static final Metric KEY_LIMIT = LIST.gauge(
+        "lockstep_key_message_limit", "The limit in force for each of those keys; 0 if unlimited.", "key", "account");
+    private static final Metric KEY_LOCKOUTS = LIST.counter("lockstep_key_lockouts_total",
+        "Times that this node, as the leader, has closed the sessions of an SBE key that ignored its message limit.");
     private static final Metric SIZE = LIST.gauge(
         "lockstep_size", "Number of open orders, accounts, balances, transfers, withdrawals or sessions.",
         "of");
@@ -91,6 +102,7 @@ final class NodeMetrics
     private static final Metric ERRORS = LIST.counter("lockstep_errors_total", "Errors on all threads of the node.");
 
     private static final Pattern LOOPBACK = Pattern.compile("127\\.[0-9.]+|localhost|\\[?::1]?");
+    private static final int BUSIEST_KEYS = 10;
     private static final long HASH_BITS = (1L << 52) - 1;
     private static final Map<Stock, Integer> LIMITS = new EnumMap<>(Map.of(
         Stock.OPEN_ORDERS, ExchangeLimits.MAX_OPEN_ORDERS,
@@ -114,6 +126,7 @@ final class NodeMetrics
     private final ProcessMetrics process;
     private final long snapshotIntervalSeconds;
     private final int nodeId;
+    private final boolean isTrial;
     private final boolean hasExampleTraders;
     private final boolean createsCluster;
 
@@ -127,7 +140,7 @@ final class NodeMetrics
         this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.nodeId = configuration.nodeId();
         // On loopback the exchange is a trial, which the manual's examples use.
-        final boolean isTrial = LOOPBACK.matcher(configuration.self().host()).matches();
+        this.isTrial = LOOPBACK.matcher(configuration.self().host()).matches();
         this.hasExampleTraders = !isTrial && Principals.read(configuration.principalsFile()).hasExampleTraders();
         this.createsCluster = !isTrial && configuration.peers().createsCluster();
         this.status = status;
@@ -154,6 +167,7 @@ final class NodeMetrics
         scrape.add(UNCONFIRMED_HOLDS, status.unconfirmedHoldCount());
         addDefaults(scrape);
         addCounts(scrape, status.counters());
+        addKeys(scrape, status.issuedPrincipals().activities());
         addComparison(scrape, status.counters());
         scrape.add(EVENT_SEQ, status.eventSeq());
         scrape.add(LOG_POSITION, status.logPosition());
@@ -192,6 +206,20 @@ final class NodeMetrics
             scrape, ChangedDefault.FEATURE_LEVEL, hasRun && level < FeatureLevel.LATEST, Long.toString(level));
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.EXAMPLE_TRADERS, hasExampleTraders);
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.CLUSTER_CREATION, hasRun && createsCluster);
+        UnsafeDefaultsMetric.add(scrape, ChangedDefault.MESSAGE_LIMIT,
+            hasRun && !isTrial && MessageLimit.UNLIMITED == status.issuedPrincipals().activities().limitOfAll());
+    }
+
+    private static void addKeys(final Scrape scrape, final KeyActivities activities)
+    {
+        scrape.add(MESSAGE_LIMIT, activities.limitOfAll());
+        scrape.add(KEY_LOCKOUTS, activities.lockoutCount());
+        for (final KeyActivities.Sample key : activities.busiest(BUSIEST_KEYS))
+        {
+            final String account = 0 == key.accountId() ? "" : Long.toString(key.accountId());
+            scrape.add(KEY_MESSAGES, key.messagesPerSecond(), key.keyName(), account);
+            scrape.add(KEY_LIMIT, key.limit(), key.keyName(), account);
+        }
     }
 
     private static void addCounts(final Scrape scrape, final ServiceCounters counters)

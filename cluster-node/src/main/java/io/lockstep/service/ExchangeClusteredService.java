@@ -25,6 +25,7 @@ import io.lockstep.service.events.RecordedEventChannel;
 import io.lockstep.service.ingress.IngressAdapter;
 import io.lockstep.service.ingress.LogPrefetcher;
 import io.lockstep.service.ingress.LoggedCommand;
+import io.lockstep.service.ingress.MessageLimitEnforcer;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.ConnectedSessions;
@@ -65,6 +66,7 @@ public final class ExchangeClusteredService implements DeferringService
     private final VerdictStore verdicts = new VerdictStore();
     private final LogPrefetcher lookahead;
     private final IngressAdapter ingress;
+    private final MessageLimitEnforcer messageLimits;
     private final Egress egress;
     private final CommandContext command = new CommandContext();
     private final ExecutionReportPublisher reports;
@@ -121,6 +123,8 @@ public final class ExchangeClusteredService implements DeferringService
         lookahead = new LogPrefetcher(core.prefetcher());
         ingress = new IngressAdapter(
             command, core, events, reports, new ResultPublisher(command, events, egress), verdicts);
+        messageLimits = new MessageLimitEnforcer(
+            ingress, egress, status.issuedPrincipals().activities(), (id) -> cluster.closeClientSession(id));
     }
 
     @Override
@@ -140,6 +144,8 @@ public final class ExchangeClusteredService implements DeferringService
                 status.onCommand(cluster.logPosition());
             }
             sessions.forEach(revoker::onOpen);
+            sessions.forEach(messageLimits::onLoaded);
+            status.issuedPrincipals().activities().limitOfAll(verdicts.budgets.limitOfAll());
             recording = recordings.open(cluster, events.eventPosition());
             events.start(recording, recording.tail());
             status.onFeatureLevel(core.featureLevel());
@@ -160,6 +166,7 @@ public final class ExchangeClusteredService implements DeferringService
         {
             sessions.open(session);
             revoker.onOpen(sessions.get(session.id()));
+            messageLimits.onOpen(sessions.get(session.id()));
             status.onCommand(cluster.logPosition());
         }
         catch (final Throwable ex)
@@ -177,6 +184,7 @@ public final class ExchangeClusteredService implements DeferringService
             if (null != closed)
             {
                 egress.forget(closed);
+                messageLimits.onClose(closed);
             }
             revoker.onClose(session.id());
             verdicts.proofCounters.remove(session.id());
@@ -207,8 +215,9 @@ public final class ExchangeClusteredService implements DeferringService
             lookahead.onMessage(buffer, header);
             if (null != session)
             {
-                ingress.onMessage(
-                    sessions.get(session.id()), cluster.logPosition(), timestamp, buffer, offset, length);
+                final ConnectedSession sender = sessions.get(session.id());
+                ingress.onMessage(sender, cluster.logPosition(), timestamp, buffer, offset, length);
+                messageLimits.onMessage(sender);
                 status.onFeatureLevel(core.featureLevel());
                 status.onClosure(core.closure());
             }
@@ -229,6 +238,7 @@ public final class ExchangeClusteredService implements DeferringService
             armTick(timestamp);
             count(timestamp);
             revoker.onTick(cluster);
+            messageLimits.onTick(timestamp);
             proofOffers.onTick(core.featureLevel());
             status.tickMarks().onEntry(cluster.logPosition(), events.chainHash());
             status.onCommand(cluster.logPosition());

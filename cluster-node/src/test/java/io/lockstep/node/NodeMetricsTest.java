@@ -63,10 +63,11 @@ class NodeMetricsTest
             assertTrue(first.value("archive_recorder_total_write_bytes") > 0);
             assertTrue(Math.abs(first.value("lockstep_clock_offset_seconds")) < 60);
             assertTrue(first.value("lockstep_event_archive_lag_bytes") > 0);
-            // The first snapshot, the first whole minute and the first repair have not come yet.
+            // The first snapshot, the first whole minute and the first repair have not come yet. No trader has sent.
             assertEquals(
                 Set.of("lockstep_snapshot_age_seconds", "lockstep_compared_event_seq", "lockstep_compared_hash",
-                    "lockstep_storage_repair_age_seconds"),
+                    "lockstep_storage_repair_age_seconds", "lockstep_key_messages_per_second",
+                    "lockstep_key_message_limit"),
                 first.missing(NodeMetrics.LIST));
 
             cluster.stop(0);

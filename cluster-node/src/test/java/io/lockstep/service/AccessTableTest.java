@@ -89,6 +89,7 @@ class AccessTableTest
         STANDBY_ACK             n      n       n         n
         DECIDE_APPROVAL         aGO    aGO     aO        aO
         SET_COMMAND_BAR         aGO    aGO     aO        aO
+        SET_MESSAGE_LIMIT       aGO    aGO     aO        aO
         STATE_HASH_REQUEST      aGO    aGO     aGO       aGO
         PUT_API_KEY             gaGO   gaGO    gaGO      gaGO
         REVOKE_API_KEY          gaGO   gaGO    gaGO      gaGO

@@ -1,8 +1,10 @@
 package io.lockstep.service;
 
 import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.batch.BatchFormat;
 import io.lockstep.service.verdict.CommandBars;
+import io.lockstep.service.verdict.MessageBudgets;
 import io.lockstep.service.verdict.VerdictStore;
 import io.lockstep.settings.testing.ManualTable;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,8 @@ class DocumentedLimitsTest
         assertRow(LIMITS, "maker protections", MAX_MAKER_PROTECTIONS, NANOSECONDS.toHours(MAX_PROTECTION_INTERVAL_NS));
         assertRow(LIMITS, "[barred commands]", CommandBars.CAPACITY);
         assertRow(LIMITS, "remembered transfers", MAX_TRANSFERS, NANOSECONDS.toDays(TRANSFER_MEMORY_NS));
+        assertRow(LIMITS, "[messages of one SBE key]", MessageLimit.MIN, MessageLimit.MAX);
+        assertRow(LIMITS, "SBE keys with", MessageBudgets.MAX_OWN_LIMITS);
         assertRow(LIMITS, "SBE sessions", constant("node.NodeContexts", "MAX_SESSIONS"));
         assertRow(LIMITS, "sessions of", constant("service.status.IssuedPrincipals", "MAX_SESSIONS_OF_ONE"),
             constant("service.status.IssuedPrincipals", "MAX_SESSIONS_OF_ALL"));

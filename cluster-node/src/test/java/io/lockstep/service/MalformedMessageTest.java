@@ -11,6 +11,7 @@ import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
+import io.lockstep.sbe.client.MessageLimitReportDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
 import io.lockstep.sbe.client.ProvenCommandDecoder;
@@ -205,7 +206,8 @@ class MalformedMessageTest
         templateIds.removeAll(Set.of(ProvenCommandDecoder.TEMPLATE_ID, ProofOfferReportDecoder.TEMPLATE_ID));
         // Only nodes and gateways send these.
         templateIds.removeAll(Set.of(AccountSeqReportDecoder.TEMPLATE_ID, ForwardedReportQueryDecoder.TEMPLATE_ID,
-            ReplayEntryDecoder.TEMPLATE_ID, ReplayEndDecoder.TEMPLATE_ID, PublicIdReportDecoder.TEMPLATE_ID));
+            ReplayEntryDecoder.TEMPLATE_ID, ReplayEndDecoder.TEMPLATE_ID, PublicIdReportDecoder.TEMPLATE_ID,
+            MessageLimitReportDecoder.TEMPLATE_ID));
         // BatchIngressTest has these.
         templateIds.removeAll(Set.of(CommandBatchDecoder.TEMPLATE_ID, ReplyBatchDecoder.TEMPLATE_ID));
         assertEquals(templateIds, MESSAGES.keySet());

@@ -351,6 +351,10 @@ public final class Principals
         {
             return "API keys are locked until the corrections of a restore are applied";
         }
+        if (issued.activities().isLockedOut(principal.keyName()))
+        {
+            return "it has just exceeded its message limit";
+        }
         final long maxSessions = maxSessionsById.getOrDefault(principal.id(), Long.MAX_VALUE);
         return principal.isIssued() ? issued.exceededLimit(principal.id()) :
             issued.sessionsFromFile(principal.id()) >= maxSessions ? "it has " + maxSessions + " sessions" : null;

@@ -75,6 +75,12 @@ public class Egress
         }
     }
 
+    /** Sends a message outside of any batch. The replies of the log entry must have been flushed. */
+    public void sendAlone(final ConnectedSession session, final DirectBuffer buffer, final int length)
+    {
+        sendNow(session, buffer, length);
+    }
+
     private BatchWriter lendBatch(final ConnectedSession session)
     {
         if (MAX_GATHERING == gathering.size())

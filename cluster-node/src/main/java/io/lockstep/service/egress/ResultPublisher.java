@@ -130,6 +130,24 @@ public final class ResultPublisher
         }
     }
 
+    /** Replies with a result that the core has not decided, and stores it as the command's verdict. */
+    public void result(
+        final RejectCode code,
+        final boolean isDuplicate,
+        final long accountId,
+        final RequestId requestId,
+        final long clusterTimeNs)
+    {
+        eventPublisher.countReject(code);
+        command.verdict.code = code;
+        command.verdict.isDuplicate = isDuplicate;
+        if (egress.isSending())
+        {
+            encodeVerdict(command.verdict, accountId, clusterTimeNs, requestId);
+            sendResult();
+        }
+    }
+
     /** Replies with the outcome of a money command. The status is that of a held withdrawal, or NULL_VAL. */
     public void moneyResult(
         final CommandOutcome outcome,

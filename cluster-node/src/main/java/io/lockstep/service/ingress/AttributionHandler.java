@@ -139,7 +139,9 @@ final class AttributionHandler
                 .deadlineNs(CommandAttributedEncoder.deadlineNsNullValue())
                 .barFingerprint(CommandAttributedEncoder.barFingerprintNullValue())
                 .instrumentId(CommandAttributedEncoder.instrumentIdNullValue())
-                .featureLevel(CommandAttributedEncoder.featureLevelNullValue());
+                .featureLevel(CommandAttributedEncoder.featureLevelNullValue())
+                .messagesPerSecond(CommandAttributedEncoder.messagesPerSecondNullValue())
+                .keyName("");
         }
         if (requestedBy.isEmpty())
         {

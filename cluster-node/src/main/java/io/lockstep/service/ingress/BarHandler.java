@@ -96,7 +96,7 @@ final class BarHandler
     private void rejectMoney(final CommandDecoder decoder)
     {
         AsciiFields.get(decoder.buffer(), decoder.body() + decoder.kind().deduplication.requestIdOffset(), transferId);
-        final boolean isKnown = core.knowsTransfer(decoder.accountId(), transferId);
+        final boolean isKnown = core.knownIds().hasTransfer(decoder.accountId(), transferId);
         command.verdict.code = isKnown ? RejectCode.NONE : RejectCode.INVALID_COMBINATION;
         events.endCommand();
         replies.rejectMoney(RejectCode.INVALID_COMBINATION, decoder.accountId(), transferId,

@@ -139,6 +139,12 @@ final class CommandDecoder
             (long)entryLength * group.numInGroup() == restLength - GroupSizeEncodingDecoder.ENCODED_LENGTH;
     }
 
+    /** The levels of a ReplaceQuotes, and otherwise 0. Valid only after {@link #wrap} returned NONE. */
+    int levelCount()
+    {
+        return CommandKind.REPLACE_QUOTES == kind ? group.numInGroup() : 0;
+    }
+
     /** The length of the block and of all that follows it. Valid only after {@link #wrap} returned NONE. */
     int bodyLength()
     {

@@ -37,6 +37,7 @@ final class CommandHandlers
     final ApiKeyIngress apiKeys;
     final SettingIngress settings;
     final BarHandler bars;
+    final MessageLimiter limiter;
     private final ReportQueryRouter reportQueries;
     /** By the ordinal of their kind. A decoder has state, so two services in one process must not share it. */
     private final MessageDecoderFlyweight[] messages =
@@ -52,6 +53,7 @@ final class CommandHandlers
         final AttributionHandler attribution,
         final Deduplicator deduplicator,
         final BarHandler bars,
+        final MessageLimiter limiter,
         final OrderIngress orders,
         final QuoteIngress quotes,
         final ReportQueryRouter reportQueries)
@@ -63,6 +65,7 @@ final class CommandHandlers
         this.attribution = attribution;
         this.deduplicator = deduplicator;
         this.bars = bars;
+        this.limiter = limiter;
         this.orders = orders;
         this.quotes = quotes;
         this.reportQueries = reportQueries;

@@ -3,6 +3,7 @@ package io.lockstep.service.ingress;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
@@ -69,6 +70,8 @@ import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
 import io.lockstep.sbe.client.SetMakerProtectionDecoder;
 import io.lockstep.sbe.client.SetMakerProtectionEncoder;
+import io.lockstep.sbe.client.SetMessageLimitDecoder;
+import io.lockstep.sbe.client.SetMessageLimitEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsDecoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesDecoder;
@@ -379,6 +382,9 @@ public enum CommandKind
     SET_COMMAND_BAR(administration(SetCommandBarDecoder::new).level(8)
         .decoded((in, message) -> in.bars.set(message.fingerprint(), in.settings))
         .blankSample()),
+    SET_MESSAGE_LIMIT(administration(SetMessageLimitDecoder::new).level(MessageLimit.FEATURE_LEVEL)
+        .decoded((in, message) -> in.limiter.set(message, in.settings))
+        .sample((script) -> script.begin(new SetMessageLimitEncoder()).messagesPerSecond(1_000).keyName("scratch"))),
     STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
         .deduplicated(NONE)
         .handler(CommandHandlers::takeStateHash)

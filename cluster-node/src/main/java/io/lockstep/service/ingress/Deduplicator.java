@@ -42,6 +42,8 @@ final class Deduplicator
     static final long NO_HASH = 0;
 
     private static final long KEY_SALT = 0x6B65_7973;
+    /** An older request's verdict may have expired. The margin allows for a client's clock that is ahead. */
+    private static final long RECENT_NS = VerdictStore.RETENTION_NS / 3;
 
     private final IdempotencyKey idempotencyKey = new IdempotencyKey();
     private final Verdict first = new Verdict();
@@ -229,6 +231,15 @@ final class Deduplicator
     {
         final long mixed = Hashing64.mix(hash, value);
         return mixed ^ mixed >>> 32;
+    }
+
+    /** Whether a trader's command that has no verdict may still be the copy of an applied one. */
+    boolean mayBeUnknownCopy()
+    {
+        final long nowNs = core.nowNs();
+        return Scope.NONE != identity.scope() &&
+            (!hasOwnKey || ownRequestTimeNs < Math.max(nowNs - RECENT_NS, core.site().requestFloorNs) ||
+            verdicts.commands.mayHaveEvicted(ownRequestTimeNs, nowNs));
     }
 
     /** Whether the current money command may duplicate a rejected one whose verdict was evicted. */

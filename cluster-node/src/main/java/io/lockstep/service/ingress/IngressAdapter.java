@@ -40,6 +40,7 @@ public final class IngressAdapter
     private final ExecutionReportPublisher reports;
     private final ResultPublisher replies;
     private final CommandBars bars;
+    private final MessageLimiter limiter;
     private boolean isAttributed;
     private int failedIndex;
 
@@ -63,9 +64,15 @@ public final class IngressAdapter
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
         this.bars = verdicts.bars;
+        this.limiter = new MessageLimiter(command, core, events, replies, deduplicator, verdicts.budgets);
         this.handlers = new CommandHandlers(command, decoder, core, events, replies, attribution, deduplicator,
-            new BarHandler(command, core, events, replies, bars),
+            new BarHandler(command, core, events, replies, bars), limiter,
             new OrderIngress(decoder, messages, core, events, replies), quotes, reports.newQueryRouter());
+    }
+
+    MessageLimiter limiter()
+    {
+        return limiter;
     }
 
     /**
@@ -86,6 +93,7 @@ public final class IngressAdapter
             events.countProofFailure(failure);
             return;
         }
+        limiter.beginEntry(session.principal(), timestampNs);
         final int proofLength = session.hasProof() ? ProofEnvelope.LENGTH : 0;
         final int message = offset + proofLength;
         final int messageLength = length - proofLength;
@@ -121,6 +129,7 @@ public final class IngressAdapter
         if (0 == batch.count())
         {
             replies.emptyBatch(session);
+            limiter.chargeMessage();
         }
         int i = 0;
         try
@@ -178,13 +187,20 @@ public final class IngressAdapter
             reject(code);
             return;
         }
+        final boolean isWithinLimit = limiter.charge(decoder);
         command.isForwarded = deduplicator.idempotencyKey().isPresent;
         command.replyOptions = deduplicator.idempotencyKey().replyOptions;
         advanceTime(timestampNs);
         reports.beginAnswer();
         switch (deduplicator.identify(decoder, buffer, blockHash))
         {
-            case FIRST -> apply();
+            case FIRST ->
+            {
+                if (isWithinLimit || !limiter.rejects(decoder))
+                {
+                    apply();
+                }
+            }
             case APPLIED_MONEY -> repeatMoney();
             default -> answerCopy(buffer);
         }
@@ -325,6 +341,7 @@ public final class IngressAdapter
     /** Sends a reject, except for a settlement acknowledgement, which never gets a reply. */
     private void reject(final RejectCode code)
     {
+        limiter.chargeMessage();
         if (SettlementAckDecoder.TEMPLATE_ID != decoder.templateId())
         {
             replies.reject(code, decoder.accountId(), core.nowNs());
@@ -337,6 +354,7 @@ public final class IngressAdapter
         beginWithoutMessage(logPosition);
         advanceTime(timestampNs);
         endCommand();
+        limiter.budgets().drain(timestampNs);
         replies.fence().onTick();
         replies.flush();
     }

@@ -32,7 +32,7 @@ final class SettingIngress
     {
         return switch (decoder.kind())
         {
-            case SET_MAKER_PROTECTION, CANCEL_ALL_AFTER, SET_COMMAND_BAR, CLAIM_RESTORE -> isOn();
+            case SET_MAKER_PROTECTION, CANCEL_ALL_AFTER, SET_COMMAND_BAR, CLAIM_RESTORE, SET_MESSAGE_LIMIT -> isOn();
             case SET_FEATURE_LEVEL ->
                 Feature.RECORDED_SETTINGS.isOn(AdminFields.knownLevel(decoder.read(setFeatureLevel).featureLevel()));
             default -> false;
@@ -93,6 +93,11 @@ final class SettingIngress
         {
             attribution.setting(Quantities.NULL_VALUE).barFingerprint(fingerprint);
         }
+    }
+
+    void onMessageLimitSet(final String keyName, final int messagesPerSecond)
+    {
+        attribution.setting(Quantities.NULL_VALUE).messagesPerSecond(messagesPerSecond).keyName(keyName);
     }
 
     private boolean isRecorded(final CommandOutcome outcome)

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 import io.lockstep.sbe.proof.SessionKey;
 
@@ -28,8 +29,11 @@ public final class Principal
      * its orders are cancelled.
      */
     private static final int MAX_ACCOUNTS_TO_CANCEL = 1_000;
+    private static final int ROLES_WITHOUT_MESSAGE_LIMIT =
+        Role.GATEWAY.bit | Role.CASHIER.bit | Role.ADMIN.bit | Role.BRIDGE.bit | Role.NODE.bit;
 
     private final String id;
+    private final String keyName;
     private final int roles;
     private final long[] accountRanges;
     private final boolean wasOfferedProof;
@@ -46,6 +50,7 @@ public final class Principal
         this.wasOfferedProof = wasOfferedProof;
         this.sessionKey = sessionKey;
         this.id = id;
+        this.keyName = NOT_ISSUED == issuedTimeNs ? id : "key:" + id;
         this.roles = roles;
         this.accountRanges = accountRanges;
     }
@@ -251,6 +256,40 @@ public final class Principal
     public String id()
     {
         return id;
+    }
+
+    /** The name by which staff know it. An id has no colon, so an issued principal shares it with none of the file. */
+    public String keyName()
+    {
+        return keyName;
+    }
+
+    /** Whether its messages count against a limit. Those of the venue's own processes and of staff do not. */
+    public boolean isMetered()
+    {
+        return !hasAny(ROLES_WITHOUT_MESSAGE_LIMIT) && !id.isEmpty();
+    }
+
+    /** Its account if it has exactly one, and otherwise 0. */
+    public long soleAccountId()
+    {
+        return 2 == accountRanges.length && accountRanges[0] == accountRanges[1] ? accountRanges[0] : 0;
+    }
+
+    /** Whether it has accounts, and all of them pass a test. It stops at the first that fails. */
+    public boolean hasOnlyAccounts(final LongPredicate test)
+    {
+        for (int i = 0; i < accountRanges.length; i += 2)
+        {
+            for (long n = 0; n <= accountRanges[i + 1] - accountRanges[i]; n++)
+            {
+                if (!test.test(accountRanges[i] + n))
+                {
+                    return false;
+                }
+            }
+        }
+        return accountRanges.length > 0;
     }
 
     /** The principal's highest account id; 0 if it has no accounts. */

@@ -54,6 +54,7 @@ import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
 import io.lockstep.sbe.snapshot.LeapRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
+import io.lockstep.sbe.snapshot.MessageBudgetRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordDecoder;
@@ -77,6 +78,8 @@ import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.verdict.CommandBars;
+import io.lockstep.service.verdict.MessageBudget;
+import io.lockstep.service.verdict.MessageBudgets;
 import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
@@ -133,6 +136,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final List<VerdictLog> verdictLogs;
     private final ProofCounters proofCounters;
     private final CommandBars bars;
+    private final MessageBudgets budgets;
     private int restoredLogCount;
     private long recordCount;
     private boolean hasBegun;
@@ -143,6 +147,7 @@ public final class SnapshotLoader implements FragmentHandler
         this.verdictLogs = verdicts.logs();
         this.proofCounters = verdicts.proofCounters;
         this.bars = verdicts.bars;
+        this.budgets = verdicts.budgets;
         this.restore = core.restore();
         this.events = events;
     }
@@ -217,6 +222,7 @@ public final class SnapshotLoader implements FragmentHandler
                 onVerdict(buffer, body);
             case ProofCounterRecordDecoder.TEMPLATE_ID -> onProofCounter(buffer, body);
             case CommandBarRecordDecoder.TEMPLATE_ID -> onBar(buffer, body);
+            case MessageBudgetRecordDecoder.TEMPLATE_ID -> onBudget(buffer, body);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, body);
             default -> throw new IllegalStateException("snapshot has an unknown record: " + templateId);
         }
@@ -270,6 +276,21 @@ public final class SnapshotLoader implements FragmentHandler
         Invariants.require(
             ~(record.fingerprint() ^ record.sinceNs()) == record.checksum() &&
             bars.add(record.fingerprint(), record.sinceNs()), "the record of a barred command is intact");
+    }
+
+    private void onBudget(final DirectBuffer buffer, final int body)
+    {
+        final MessageBudgetRecordDecoder record =
+            new MessageBudgetRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        final String keyName = record.keyName();
+        final int limit = record.messagesPerSecond();
+        Invariants.require(
+            MessageBudget.checksum(keyName, limit, record.usedNs(), record.timestampNs()) == record.checksum() &&
+            budgets.setLimit(keyName, limit), "the record of a message budget is intact");
+        if (record.usedNs() > 0)
+        {
+            budgets.of(keyName).restore(record.usedNs(), record.timestampNs());
+        }
     }
 
     private void onAsset(final DirectBuffer buffer, final int body)

@@ -21,6 +21,7 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
@@ -55,6 +56,7 @@ import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordEncoder;
 import io.lockstep.sbe.snapshot.LeapRecordEncoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordEncoder;
+import io.lockstep.sbe.snapshot.MessageBudgetRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderFieldsRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderLimitsRecordEncoder;
@@ -79,6 +81,8 @@ import io.lockstep.service.codec.ApprovalCodec;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.codec.SealedFields;
 import io.lockstep.service.verdict.CommandBars;
+import io.lockstep.service.verdict.MessageBudget;
+import io.lockstep.service.verdict.MessageBudgets;
 import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
@@ -166,6 +170,7 @@ public final class SnapshotTaker implements StateVisitor
         }
         take(verdicts.proofCounters);
         take(verdicts.bars);
+        take(verdicts.budgets);
 
         final long writtenCount = recordCount;
         claim(SnapshotEndEncoder.BLOCK_LENGTH);
@@ -227,6 +232,27 @@ public final class SnapshotTaker implements StateVisitor
                 .checksum(~(bars.fingerprint(i) ^ bars.sinceNs(i)));
             claim.commit();
         }
+    }
+
+    private void take(final MessageBudgets budgets)
+    {
+        if (MessageLimit.UNLIMITED != budgets.limitOfAll())
+        {
+            takeBudget(MessageBudgets.ALL_KEYS, budgets.limitOfAll(), 0, 0);
+        }
+        budgets.withState().forEach((it) -> takeBudget(it.keyName(), it.ownLimit(), it.usedNs(), it.timestampNs()));
+    }
+
+    private void takeBudget(final String keyName, final int limit, final long usedNs, final long timestampNs)
+    {
+        claim(MessageBudgetRecordEncoder.BLOCK_LENGTH);
+        new MessageBudgetRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .usedNs(usedNs)
+            .timestampNs(timestampNs)
+            .checksum(MessageBudget.checksum(keyName, limit, usedNs, timestampNs))
+            .messagesPerSecond(limit)
+            .keyName(keyName);
+        claim.commit();
     }
 
     private void claim(final int blockLength)

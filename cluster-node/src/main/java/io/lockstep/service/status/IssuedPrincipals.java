@@ -22,6 +22,7 @@ public final class IssuedPrincipals
     /** By the digest of the API key, in hex. */
     private final Map<String, Grant> grants = new ConcurrentSkipListMap<>();
     private final Map<Long, String> filePrincipalIdsBySession = new ConcurrentSkipListMap<>();
+    private final KeyActivities activities = new KeyActivities();
     private volatile List<String> sessionPrincipalIds = List.of();
     private volatile boolean areLocked;
 
@@ -57,6 +58,12 @@ public final class IssuedPrincipals
     void areLocked(final boolean value)
     {
         areLocked = value;
+    }
+
+    /** Of the keys of the file too. */
+    public KeyActivities activities()
+    {
+        return activities;
     }
 
     /** Null if there is none. */

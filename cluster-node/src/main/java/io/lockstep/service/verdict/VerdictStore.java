@@ -32,6 +32,8 @@ public final class VerdictStore
     public final ProofCounters proofCounters = new ProofCounters();
     /** The commands whose verdict is a reject before they reach the core. */
     public final CommandBars bars = new CommandBars();
+    /** Decides which commands of an SBE key are rejected before they reach the core. */
+    public final MessageBudgets budgets = new MessageBudgets();
 
     public VerdictStore()
     {

@@ -9,6 +9,7 @@ import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.Principal;
 import io.lockstep.service.session.SessionRevoker;
 import io.lockstep.service.status.IssuedPrincipals;
+import io.lockstep.service.status.KeyActivities;
 import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -216,6 +217,21 @@ class ChallengeAuthenticatorTest implements SessionProxy
         assertEquals("rejected", logOn(plain("firm")));
         assertNotEquals("rejected", logOn(plain("lax")));
         sessions.onClose(first.id());
+        assertNotEquals("rejected", logOn(plain("firm")));
+    }
+
+    @Test
+    void shouldRejectTheLogonOfAKeyThatIsLockedOut() throws IOException
+    {
+        final IssuedPrincipals issued = new IssuedPrincipals();
+        final KeyActivities.Activity firm = issued.activities().add("firm", 5);
+        principals = withFirm("roles=TRADER accounts=5").with(issued);
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> featureLevel);
+
+        firm.isLockedOut(true);
+        assertEquals("rejected", logOn(plain("firm")));
+        assertNotEquals("rejected", logOn(plain("lax")));
+        firm.isLockedOut(false);
         assertNotEquals("rejected", logOn(plain("firm")));
     }
 
