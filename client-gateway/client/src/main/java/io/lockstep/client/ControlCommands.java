@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.IdFloor;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.client.ClaimRestoreEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.ConfirmHoldsEncoder;
@@ -19,6 +20,7 @@ import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetMessageLimitEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceEncoder;
@@ -48,6 +50,7 @@ public abstract class ControlCommands extends ApiKeyCommands
     private final SetOrderLimitsEncoder setOrderLimits = new SetOrderLimitsEncoder();
     private final SetReferencePriceEncoder setReferencePrice = new SetReferencePriceEncoder();
     private final SetFillLimitEncoder setFillLimit = new SetFillLimitEncoder();
+    private final SetMessageLimitEncoder setMessageLimit = new SetMessageLimitEncoder();
     private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
     private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
     private final SetApprovalRuleEncoder setApprovalRule = new SetApprovalRuleEncoder();
@@ -181,6 +184,30 @@ public abstract class ControlCommands extends ApiKeyCommands
             .instrumentId(0 == instrumentId ? SetFillLimitEncoder.instrumentIdNullValue() : instrumentId)
             .maxFills(maxFills);
         return tracker.sendExclusive(setFillLimit, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Limits the messages of SBE keys. Needs feature level 9.
+     *
+     * @param keyName a principal's id, or {@code key:} and an API key's digest; empty for all keys without their own.
+     * @param messagesPerSecond see {@link MessageLimit}.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setMessageLimit(final String keyName, final int messagesPerSecond)
+    {
+        if (null == keyName || !keyName.matches("[!-~]{0,64}"))
+        {
+            throw new IllegalArgumentException(
+                "keyName must have up to 64 printable ASCII characters without a space: " + keyName);
+        }
+        if (!MessageLimit.isValid(messagesPerSecond, !keyName.isEmpty()))
+        {
+            throw new IllegalArgumentException(
+                "messagesPerSecond must be " + MessageLimit.RANGE + ": " + messagesPerSecond);
+        }
+
+        tracker.begin(setMessageLimit).messagesPerSecond(messagesPerSecond).keyName(keyName);
+        return tracker.sendExclusive(setMessageLimit, Conversation.ADMINISTRATION);
     }
 
     /**

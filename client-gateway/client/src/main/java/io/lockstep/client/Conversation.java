@@ -6,6 +6,7 @@ import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.MessageLimitReportDecoder;
 import io.lockstep.sbe.client.MoveOrderDecoder;
 import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
 import io.lockstep.sbe.client.NewOrderAgainDecoder;
@@ -50,6 +51,7 @@ final class Conversation implements ClusterTransport.Receiver
     private final boolean cancelsOnDisconnect;
     private final PendingCommands pending;
     private final OrderPacer pacer = new OrderPacer();
+    private final MessagePacer messagePacer;
     private final AttributionEncoder attribution = new AttributionEncoder();
     private final RequestKeyEncoder requestKey = new RequestKeyEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -60,6 +62,7 @@ final class Conversation implements ClusterTransport.Receiver
     private final QuoteReportDecoder quoteReport = new QuoteReportDecoder();
     private final BalanceReportDecoder balanceReport = new BalanceReportDecoder();
     private final StateHashReportDecoder stateHashReport = new StateHashReportDecoder();
+    private final MessageLimitReportDecoder limitReport = new MessageLimitReportDecoder();
     private final LongHashSet answered = new LongHashSet(2 * REMEMBERED_ANSWERS);
     private final long[] answeredRing = new long[REMEMBERED_ANSWERS];
     private int answeredCount;
@@ -82,6 +85,12 @@ final class Conversation implements ClusterTransport.Receiver
         this.pending = new PendingCommands(context.maxInFlight(), context.orderWindow());
         polledNs = context.nanoClock().nanoTime();
         lastAnswerNs = polledNs;
+        messagePacer = new MessagePacer(pending.slotCount(), polledNs);
+    }
+
+    MessagePacer messagePacer()
+    {
+        return messagePacer;
     }
 
     void attach(final ClusterTransport clusterTransport, final ReplyRouter replyRouter)
@@ -175,13 +184,19 @@ final class Conversation implements ClusterTransport.Receiver
     /** Sends the encoded command and tracks it until its response arrives. */
     long send(final int templateId, final int length)
     {
-        return send(templateId, length, 0, false);
+        return send(templateId, length, 0, false, 0);
     }
 
     /** Sends an encoded command that may close an order, subject to the account's order window. */
     long sendOrder(final int templateId, final int length, final long accountId)
     {
-        return sendInWindow(templateId, length, accountId, false);
+        return sendInWindow(templateId, length, accountId, false, 0);
+    }
+
+    /** As {@link #sendOrder}. Each level counts against the key's message limit. */
+    long sendQuotes(final int length, final long accountId, final int levelCount)
+    {
+        return sendInWindow(ReplaceQuotesDecoder.TEMPLATE_ID, length, accountId, false, levelCount);
     }
 
     /**
@@ -190,17 +205,22 @@ final class Conversation implements ClusterTransport.Receiver
      */
     long sendExclusive(final int templateId, final int length, final long accountId)
     {
-        return sendInWindow(templateId, length, accountId, true);
+        return sendInWindow(templateId, length, accountId, true, 0);
     }
 
     private long sendInWindow(
-        final int templateId, final int length, final long accountId, final boolean isExclusive)
+        final int templateId, final int length, final long accountId, final boolean isExclusive, final int levelCount)
     {
         if (pending.isOrderWindowFull(accountId) || isPaced(templateId))
         {
-            return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
+            return notSent();
         }
-        return send(templateId, length, accountId, isExclusive);
+        return send(templateId, length, accountId, isExclusive, levelCount);
+    }
+
+    private long notSent()
+    {
+        return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
     }
 
     private boolean isPaced(final int templateId)
@@ -209,13 +229,19 @@ final class Conversation implements ClusterTransport.Receiver
             !pacer.admits(pending.size(), pending.firstSentNs(pending.head()), polledNs);
     }
 
-    private long send(final int templateId, final int length, final long orderAccountId, final boolean isExclusive)
+    private long send(
+        final int templateId,
+        final int length,
+        final long orderAccountId,
+        final boolean isExclusive,
+        final int levelCount)
     {
-        final long result = offerNext(length);
+        final long result = messagePacer.admits(templateId, levelCount) ? offerNext(length) : notSent();
         if (ClusterTransport.OFFERED != result)
         {
             return result;
         }
+        messagePacer.onSent(pending.freeSlot(), levelCount);
         pending.add(nextCorrelationId, templateId, orderAccountId, isExclusive, envelopeLength() + length,
             context.nanoClock().nanoTime(), resendIntervalNs);
         return nextCorrelationId++;
@@ -238,7 +264,7 @@ final class Conversation implements ClusterTransport.Receiver
         // Resends go first: a new command must not overtake them.
         if (pending.isFull() || PendingCommands.NULL_SLOT != pending.resendCursor())
         {
-            return transport.isConnected() ? ExchangeClient.BACK_PRESSURED : ExchangeClient.NOT_CONNECTED;
+            return notSent();
         }
         final int start = pending.offset(pending.freeSlot());
         requestKey.encode(pending.buffer(), start, nextCorrelationId);
@@ -250,6 +276,7 @@ final class Conversation implements ClusterTransport.Receiver
     {
         final long nowNs = context.nanoClock().nanoTime();
         polledNs = nowNs;
+        messagePacer.onPoll(nowNs);
         int workCount = transport.poll(nowNs) + router.poll(nowNs);
         if (PendingCommands.NULL_SLOT != pending.head())
         {
@@ -282,6 +309,7 @@ final class Conversation implements ClusterTransport.Receiver
     public void onConnected(final int leaderMemberId)
     {
         pending.resendAll();
+        messagePacer.onConnected();
         router.onConnected();
         try
         {
@@ -300,6 +328,7 @@ final class Conversation implements ClusterTransport.Receiver
 
     public void onDisconnected()
     {
+        messagePacer.onDisconnected();
         router.onDisconnected();
         try
         {
@@ -340,6 +369,11 @@ final class Conversation implements ClusterTransport.Receiver
                     Bool.TRUE == balanceReport.lastOfCommand());
                 case StateHashReportDecoder.TEMPLATE_ID ->
                     onAnswer(stateHashReport.wrapAndApplyHeader(buffer, offset, header).correlationId(), true);
+                case MessageLimitReportDecoder.TEMPLATE_ID ->
+                {
+                    messagePacer.onReport(limitReport.wrapAndApplyHeader(buffer, offset, header));
+                    yield false;
+                }
                 default ->
                 {
                     router.onOther(templateId, buffer, offset, length);
@@ -507,9 +541,15 @@ final class Conversation implements ClusterTransport.Receiver
             pacer.onAnswer(pending.firstSentNs(slot), polledNs);
             lastAnswerNs = polledNs;
             highestAnsweredId = Math.max(highestAnsweredId, correlationId);
-            pending.remove(slot);
+            remove(slot);
         }
         return true;
+    }
+
+    private void remove(final int slot)
+    {
+        messagePacer.onEnded(slot, pending.sendCount(slot));
+        pending.remove(slot);
     }
 
     private void remember(final long correlationId)
@@ -591,7 +631,7 @@ final class Conversation implements ClusterTransport.Receiver
     {
         final long correlationId = pending.correlationId(slot);
         final int templateId = pending.templateId(slot);
-        pending.remove(slot);
+        remove(slot);
         try
         {
             listener.onOutcomeUnknown(correlationId, templateId);

@@ -38,7 +38,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     /**
      * The command was not sent; poll and retry. The connection, the table of pending commands or the account's order
      * window ({@link Context#orderWindow(int)}) is full, or an earlier command that must not be overtaken still awaits
-     * its response. New orders are also held back while the exchange answers late; cancels are not.
+     * its response. New orders are also held back while the exchange answers late; cancels are not. Any command is
+     * held back at the {@link #messageLimit()}, cancels last.
      */
     public static final long BACK_PRESSURED = -1;
     /** The command was not sent, because there is currently no session or no leader; poll and retry. */
@@ -72,7 +73,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         this.context = context;
         this.tracker = tracker;
         this.transport = new BatchingTransport(context, tracker, transports);
-        final ReportQuerySender queries = new ReportQuerySender(transport);
+        final ReportQuerySender queries = new ReportQuerySender(transport, tracker.messagePacer());
         this.router = null != context.reportServer ? new ReportServerRouter(context, queries) :
             0 == context.recoveryTimeoutNs ? new ReplyRouter(context) : new ReportSequencer(context, queries);
         this.tracker.attach(transport, router);
@@ -138,6 +139,15 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     public boolean hasProofOfSender()
     {
         return transport.hasProof();
+    }
+
+    /**
+     * Returns this session's share of its key's limit, in messages per second. It is 0 without a limit, and until the
+     * exchange has reported it, about a round trip after the first logon.
+     */
+    public int messageLimit()
+    {
+        return tracker.messagePacer().messagesPerSecond();
     }
 
     /** Returns the total number of resends since the client was created. */

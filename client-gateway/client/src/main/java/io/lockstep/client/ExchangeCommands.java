@@ -23,7 +23,6 @@ import io.lockstep.sbe.client.NewTrailingStopEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
-import io.lockstep.sbe.client.ReplaceQuotesEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
@@ -311,9 +310,8 @@ public abstract class ExchangeCommands extends ControlCommands
      */
     public final long replaceQuotes(final QuoteRequest request)
     {
-        return tracker.sendOrder(
-            ReplaceQuotesEncoder.TEMPLATE_ID, orders.replaceQuotes(tracker.nextOrderTimeNs(), request),
-            request.accountId);
+        return tracker.sendQuotes(
+            orders.replaceQuotes(tracker.nextOrderTimeNs(), request), request.accountId, request.levelCount);
     }
 
     /**

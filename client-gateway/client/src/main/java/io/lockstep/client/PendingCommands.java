@@ -63,6 +63,11 @@ final class PendingCommands
         return size;
     }
 
+    int slotCount()
+    {
+        return nexts.length;
+    }
+
     boolean isFull()
     {
         return size == capacity;

@@ -55,7 +55,7 @@ final class PublicIdFetcher
     int poll(final long nowNs)
     {
         final Lookup next = queue.peek();
-        if (null == next || attempts > 0 && nowNs - sentNs < RETRY_NS)
+        if (null == next || sender.isPaced() || attempts > 0 && nowNs - sentNs < RETRY_NS)
         {
             return 0;
         }

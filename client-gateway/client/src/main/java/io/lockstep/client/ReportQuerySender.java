@@ -23,16 +23,24 @@ final class ReportQuerySender
     private final ReportQueryEncoder query =
         new ReportQueryEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
     private final ClusterTransport transport;
+    private final MessagePacer pacer;
     private int server;
 
-    ReportQuerySender(final ClusterTransport transport)
+    ReportQuerySender(final ClusterTransport transport, final MessagePacer pacer)
     {
         this.transport = transport;
+        this.pacer = pacer;
     }
 
     boolean isConnected()
     {
         return transport.isConnected();
+    }
+
+    /** Whether the key's message limit holds the next query back. */
+    boolean isPaced()
+    {
+        return !pacer.admitsReportQuery();
     }
 
     long sessionId()
@@ -49,6 +57,12 @@ final class ReportQuerySender
     boolean send(final ReportQueryKind kind, final long id, final long accountId, final long after, final long last)
     {
         query.correlationId(id).accountId(accountId).afterAccountSeq(after).lastAccountSeq(last).kind(kind);
-        return ClusterTransport.OFFERED == transport.offer(buffer, 0, buffer.capacity());
+        final boolean isSent =
+            pacer.admitsReportQuery() && ClusterTransport.OFFERED == transport.offer(buffer, 0, buffer.capacity());
+        if (isSent)
+        {
+            pacer.onUntrackedSent();
+        }
+        return isSent;
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.MessageLimitReportEncoder;
 import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.client.QuoteReportEncoder;
 import io.lockstep.sbe.client.SiteReportEncoder;
@@ -28,6 +29,13 @@ final class Answers
         final CommandResultEncoder encoder = new CommandResultEncoder();
         encoder.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).correlationId(correlationId).code(code);
         return bytes(buffer, encoder.encodedLength());
+    }
+
+    static byte[] messageLimit(final int messagesPerSecond, final int sessionCount, final long usedNs)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        return bytes(buffer, new MessageLimitReportEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .messagesPerSecond(messagesPerSecond).sessionCount(sessionCount).usedNs(usedNs).encodedLength());
     }
 
     static byte[] site(final long correlationId, final PayoutState state)

@@ -104,6 +104,69 @@ class OverloadTest
         assertEquals(1, client.resendCount());
     }
 
+    @Test
+    void shouldKeepItsShareOfTheMessageLimitAndLeaveRoomForCancels()
+    {
+        reportLimit(2_000, 2, 0);
+
+        assertEquals(1_000, client.messageLimit());
+        assertEquals(500 + 10_000, run(10_000, 30, 100, 1), 2, "half a second's burst, and then the rate");
+        int cancelCount = 0;
+        while (client.cancelOrder(1 + cancelCount, 1, 7, null) > 0)
+        {
+            cancelCount++;
+        }
+        assertEquals(750, cancelCount, 2);
+    }
+
+    @Test
+    void shouldCountQuoteLevelsAndWhatOtherSessionsHaveUsed()
+    {
+        reportLimit(1_000, 1, 100);
+        final QuoteRequest quotes = new QuoteRequest().accountId(1).instrumentId(1);
+        for (int level = 1; level <= 40; level++)
+        {
+            quotes.bid(level, 1);
+        }
+
+        for (int i = 0; i < 10; i++)
+        {
+            assertTrue(client.replaceQuotes(quotes) > 0);
+        }
+        assertEquals(ExchangeClient.BACK_PRESSURED, client.replaceQuotes(quotes));
+        assertTrue(client.replaceQuotes(new QuoteRequest().accountId(1).instrumentId(1)) > 0, "no levels is a cancel");
+    }
+
+    @Test
+    void shouldNotLetAStallTurnItsRateIntoABurst()
+    {
+        reportLimit(200, 1, 0);
+        run(1_500, 1, 0, 1);
+        assertEquals(100, client.inFlight());
+
+        run(1, 0, 100, 1);
+        run(400, 1, 0, 1);
+        assertEquals(0, client.inFlight(), "the commands and their copies have only now been charged");
+    }
+
+    @Test
+    void shouldForgetALimitThatANewLeaderDoesNotConfirm()
+    {
+        reportLimit(200, 1, 0);
+        transport.connect(1);
+        run(4_000, 0, 0, 1);
+        assertEquals(200, client.messageLimit());
+
+        run(2_000, 0, 0, 1);
+        assertEquals(0, client.messageLimit());
+    }
+
+    private void reportLimit(final int messagesPerSecond, final int sessionCount, final long usedMs)
+    {
+        transport.deliver(Answers.messageLimit(messagesPerSecond, sessionCount, MILLISECONDS.toNanos(usedMs)));
+        client.poll();
+    }
+
     /** Returns the number of answers. */
     private int run(final int durationMs, final int ordersPerMs, final int answersPerMs, final int roundTripMs)
     {
