@@ -106,6 +106,12 @@ public final class AuditChanges
                 .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
                 .with("deadline", 0 == event.deadlineNs() ? null : TimeUnit.NANOSECONDS.toMillis(event.deadlineNs()));
         }
+        if (CommandAttributedDecoder.messagesPerSecondNullValue() != event.messagesPerSecond())
+        {
+            return new Change("MessageLimitChanged")
+                .with("keyName", event.keyName().isEmpty() ? null : event.keyName())
+                .with("messagesPerSecond", event.messagesPerSecond());
+        }
         if (CommandAttributedDecoder.barFingerprintNullValue() != event.barFingerprint())
         {
             return new Change("CommandBarChanged")

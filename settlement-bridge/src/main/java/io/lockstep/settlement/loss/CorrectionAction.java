@@ -14,6 +14,8 @@ import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.settlement.operations.OperationKeys;
 import io.lockstep.settlement.source.SettlementEvent;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.function.ToLongBiFunction;
 
@@ -68,6 +70,9 @@ enum CorrectionAction
         it.accountId(), it.integer("instrumentId"), it.number("maxQuantity"), it.number("intervalNs"))),
     /** {@link CorrectionApplier} makes its command, because the countdown depends on the cluster's time. */
     SET_DEAD_MANS_SWITCH(null),
+    /** Its subject is the key's name. That is URL-encoded, because a principal's id may have a comma. */
+    SET_MESSAGE_LIMIT((to, it) -> to.setMessageLimit(
+        URLDecoder.decode(it.subject(), StandardCharsets.US_ASCII), it.integer("messagesPerSecond"))),
     REPEAT_REJECT(CorrectionAction::repeatReject),
     DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),
     REVOKE_KEY((to, it) -> to.revokeApiKey(

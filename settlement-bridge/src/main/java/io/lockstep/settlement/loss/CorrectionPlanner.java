@@ -21,6 +21,8 @@ import io.lockstep.sbe.event.OrderLimitsChangedDecoder;
 import io.lockstep.sbe.event.OrderRatesChangedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -38,11 +40,12 @@ import java.util.function.Predicate;
 final class CorrectionPlanner
 {
     /**
-     * The traders' settings need the raised level. The other corrections must precede it: from level 8 on they need the
+     * The settings need the raised level. The other corrections must precede it: from level 8 on they need the
      * restore's token, which a backup of a lower level lacks.
      */
     private static final List<CorrectionAction> LAST = List.of(CorrectionAction.SET_FEATURE_LEVEL,
-        CorrectionAction.SET_MAKER_PROTECTION, CorrectionAction.SET_DEAD_MANS_SWITCH);
+        CorrectionAction.SET_MAKER_PROTECTION, CorrectionAction.SET_DEAD_MANS_SWITCH,
+        CorrectionAction.SET_MESSAGE_LIMIT);
 
     private final MarketNames names;
     private final long highestSharedOrderId;
@@ -158,6 +161,12 @@ final class CorrectionPlanner
         {
             return correction(event, CorrectionAction.SET_DEAD_MANS_SWITCH, it.accountId(), names.symbol(instrumentId),
                 "instrumentId", instrumentId, "deadlineNs", it.deadlineNs());
+        }
+        if (CommandAttributedDecoder.messagesPerSecondNullValue() != it.messagesPerSecond())
+        {
+            return correction(event, CorrectionAction.SET_MESSAGE_LIMIT, 0,
+                URLEncoder.encode(it.keyName(), StandardCharsets.US_ASCII),
+                "messagesPerSecond", it.messagesPerSecond());
         }
         return CommandAttributedDecoder.featureLevelNullValue() == it.featureLevel() ? null :
             correction(event, CorrectionAction.SET_FEATURE_LEVEL, 0, "", "featureLevel", it.featureLevel());

@@ -7,10 +7,13 @@ import io.lockstep.core.command.CancelAllAfter;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.client.SetMessageLimitEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
+import io.lockstep.sbe.snapshot.MessageBudgetRecordDecoder;
 import io.lockstep.service.SteppedExchange;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -30,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The corrections bring back the maker protections, dead man's switches and feature level of the lost history. */
+/** The corrections bring back the settings of the lost history, and its feature level. */
 class LostSettingsTest
 {
     private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
@@ -99,6 +102,12 @@ class LostSettingsTest
                 settings.put(
                     "switch " + it.accountId(), Math.round((it.deadlineNs() - restored.nowNs()) / (double)SECOND_NS));
             }
+            else if (MessageBudgetRecordDecoder.TEMPLATE_ID == header.templateId())
+            {
+                final MessageBudgetRecordDecoder it =
+                    new MessageBudgetRecordDecoder().wrapAndApplyHeader(record, 0, header);
+                settings.put("messages " + it.keyName(), (long)it.messagesPerSecond());
+            }
         }
         return settings;
     }
@@ -125,6 +134,28 @@ class LostSettingsTest
             assertTrue(Files.readString(record.folder().resolve(ChangeLister.CHANGES))
                 .contains(",MakerProtectionChanged,accountId=" + alice));
         }
+    }
+
+    @Test
+    void shouldRestoreTheLastMessageLimitOfEachKey() throws IOException
+    {
+        setUp(FeatureLevel.LATEST);
+        limitMessages("", 300);
+        limitMessages("a,b", 100);
+        limitMessages("a,b", 200);
+        try (RestoreFixture restore = new RestoreFixture(directory, original, restored, 0))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            assertEquals(Map.of("messages ", 300L, "messages a,b", 200L), settings());
+        }
+    }
+
+    private void limitMessages(final String keyName, final int messagesPerSecond)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+        original.send(buffer, 0, new SetMessageLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .keyName(keyName).messagesPerSecond(messagesPerSecond).limit());
     }
 
     @Test

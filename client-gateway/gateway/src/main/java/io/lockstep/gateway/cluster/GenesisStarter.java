@@ -6,6 +6,7 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
@@ -33,6 +34,9 @@ public final class GenesisStarter
     /** Follows the genesis of a new exchange. An existing one keeps its rules. */
     public static final PlainCommand FILL_LIMIT = new PlainCommand(
         "SetFillLimit", OrderInfo.NONE, false, (client) -> client.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE));
+    /** Precedes {@link #FILL_LIMIT}, whose absence marks an unfinished set-up. */
+    public static final PlainCommand MESSAGE_LIMIT = new PlainCommand(
+        "SetMessageLimit", OrderInfo.NONE, false, (client) -> client.setMessageLimit("", MessageLimit.OF_NEW_EXCHANGE));
 
     private static final Logger LOGGER = LoggerFactory.getLogger(GenesisStarter.class);
     private static final long WARNING_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
@@ -78,7 +82,7 @@ public final class GenesisStarter
             {
                 remember();
             }
-            limitFills();
+            setLimits();
         }
         else if (!status.isConnected())
         {
@@ -111,7 +115,7 @@ public final class GenesisStarter
             FillLimit.EXCHANGE_WIDE == model.referenceData().orderLimits(0).maxFills();
     }
 
-    private void limitFills()
+    private void setLimits()
     {
         if (!defaults.has(ChangedDefault.FILL_LIMIT))
         {
@@ -125,8 +129,9 @@ public final class GenesisStarter
             needsFillLimit = Boolean.TRUE.equals(isLacking);
             isDone = Boolean.FALSE.equals(isLacking);
         }
-        // Below feature level 8 the cluster rejects the command.
-        isDone |= needsFillLimit && null != submit(FILL_LIMIT);
+        // A cluster of a lower feature level rejects these commands.
+        isDone |= needsFillLimit && (!defaults.has(ChangedDefault.MESSAGE_LIMIT) || null != submit(MESSAGE_LIMIT)) &&
+            null != submit(FILL_LIMIT);
     }
 
     private void send()
@@ -139,7 +144,7 @@ public final class GenesisStarter
             LOGGER.info("chain {} {}", chainId, outcome.isDuplicate() ? "exists" : "was created");
             remember();
             needsFillLimit = !outcome.isDuplicate();
-            limitFills();
+            setLimits();
         }
         else if (null != outcome)
         {

@@ -47,6 +47,15 @@ class GenesisStarterTest
     }
 
     @Test
+    void shouldLimitTheMessagesUnderTheDefaultsOfRelease08()
+    {
+        defaults = Defaults.V0_8;
+        start().poll();
+
+        assertEquals(List.of("Genesis", "SetMessageLimit", "SetFillLimit"), sent);
+    }
+
+    @Test
     void shouldSendGenesisUntilItIsAppliedAndNeverAfterARestart()
     {
         final GenesisStarter starter = start();

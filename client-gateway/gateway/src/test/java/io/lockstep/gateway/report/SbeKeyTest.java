@@ -7,12 +7,14 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.websocket.KeyGateway;
+import io.lockstep.metrics.testing.Scraped;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,6 +123,46 @@ class SbeKeyTest extends NoOpListener
         }
         final String open = exchange.ok(FixExchange.ALICE, "GET", "/api/v3/openOrders", "");
         assertTrue(open.contains("first") && open.contains("second") && !open.contains("\"late"), open);
+    }
+
+    @Test
+    void shouldServeAClientThatPacesItselfAndCloseOneThatIgnoresItsLimit() throws Exception
+    {
+        exchange = new FixExchange(directory);
+        final String created = exchange.admin("api-keys", CREATE);
+        exchange.admin("message-limit", "messagesPerSecond=100");
+        final String name = KeyGateway.field(exchange.admin(
+            "message-limit", "messagesPerSecond=400&apiKey=" + KeyGateway.field(created, "apiKey")), "keyName");
+        Map.of("messagesPerSecond=99", "100 to 1000000", "messagesPerSecond=100&apiKey=typo", "is no key").forEach(
+            (query, error) -> assertTrue(exchange.signed(
+            FixExchange.ADMIN, "POST", "/api/v1/admin/message-limit", query).body().contains(error), query));
+
+        try (ExchangeClient paced = connect(created);
+            TestClient flooder = exchange.cluster.connect(TestPrincipals.TRADER_1002))
+        {
+            SbeRecoveryTest.pollUntil(paced, () -> 400 == paced.messageLimit());
+            for (int i = 0; i < 700; i++)
+            {
+                SbeRecoveryTest.pollUntil(paced, () -> paced.queryBalances(1001) >= 0);
+            }
+            SbeRecoveryTest.pollUntil(paced, () -> 0 == paced.inFlight());
+            assertEquals(List.of(), rejects);
+
+            final long firstSessionId = flooder.sessionId();
+            final TestTrading flood = new TestTrading(flooder);
+            for (int i = 0; !flooder.isConnected() || firstSessionId == flooder.sessionId(); i++)
+            {
+                flood.sendLimit(1002, Side.BUY, 1_000, 1_000_000, "flood" + i);
+                paced.poll();
+            }
+        }
+
+        final Scraped metrics = Scraped.from("http://127.0.0.1:" + exchange.cluster.node(0).httpPort() + "/metrics");
+        assertEquals(1, metrics.value("lockstep_key_lockouts_total"));
+        assertTrue(metrics.value("lockstep_refusals_total{code=\"BUSY\"}") > 0);
+        assertEquals(100, metrics.value("lockstep_message_limit"));
+        assertEquals(400, metrics.value("lockstep_key_message_limit{key=\"" + name + "\",account=\"1001\"}"));
+        assertTrue(exchange.ok(FixExchange.ADMIN, "GET", "/api/v1/admin/audit", "").contains("MessageLimitChanged"));
     }
 
     @Test

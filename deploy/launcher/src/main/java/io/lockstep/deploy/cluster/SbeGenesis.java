@@ -6,6 +6,7 @@ import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
 import io.lockstep.tools.BlockingClient;
@@ -15,7 +16,7 @@ import java.util.Map;
 /**
  * Sends the Genesis command to a cluster that has no event yet. Repeating the command with the same chain id has no
  * effect. A cluster with events keeps its feature level: a higher one cannot be undone, and may stop the venue's own
- * programs. Only a new exchange gets the level and the limit on fills of its defaults.
+ * programs. Only a new exchange gets the level and the limits of its defaults.
  */
 public final class SbeGenesis implements GenesisSender
 {
@@ -62,6 +63,12 @@ public final class SbeGenesis implements GenesisSender
             {
                 client.send((exchange) -> exchange.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE))
                     .requireApplied("the limit on fills");
+            }
+            if (GENESIS_EVENT_SEQ == reply.eventSeq() && defaults.has(ChangedDefault.MESSAGE_LIMIT) &&
+                featureLevel >= MessageLimit.FEATURE_LEVEL)
+            {
+                client.send((exchange) -> exchange.setMessageLimit("", MessageLimit.OF_NEW_EXCHANGE))
+                    .requireApplied("the message limit");
             }
             return "chain " + chainId + (reply.duplicate() ? " already exists" : " created");
         }

@@ -24,5 +24,7 @@ says({ ...protection, maxQuantity: '0.00', intervalMs: '0.000000' },
 says({ event: 'DeadMansSwitchChanged', accountId: 7, symbol: null, deadline: 1 },
   "Armed the dead man's switch of account 7 in all markets.");
 says({ event: 'CommandBarChanged', fingerprint: null }, 'Lifted the bars on commands.');
+says({ event: 'MessageLimitChanged', keyName: null, messagesPerSecond: 500 },
+  'Set the message limit of all SBE keys: 500 a second.');
 says({ event: 'FeatureLevelRaised', featureLevel: 9 }, 'Raised the feature level to 9.');
 says({ event: 'Later', count: 0, text: '', other: null }, 'Later: count 0');

@@ -59,22 +59,30 @@ public final class AdminResource
         final PlainCommand command = new PlainCommand(
             "Genesis", OrderInfo.NONE, true, (client) -> client.genesis(chainId, featureLevel));
         return cluster.execute(call, call.attributed(command))
-            .thenCompose((outcome) -> limitFills(call, outcome).thenApply((limited) -> outcome))
+            .thenCompose((outcome) -> setLimits(call, outcome).thenApply((limited) -> outcome))
             .thenApply((outcome) ->
                 AdminParams.applied(outcome).field("chainId", Long.toUnsignedString(chainId)).endObject())
             .thenAccept(call::reply);
     }
 
     /** A repeated genesis completes a set-up whose first reply was lost. */
-    private CompletableFuture<Outcome> limitFills(final HttpCall call, final Outcome genesis)
+    private CompletableFuture<Outcome> setLimits(final HttpCall call, final Outcome genesis)
     {
         if (!defaults.has(ChangedDefault.FILL_LIMIT))
         {
             return completedFuture(genesis);
         }
         return (genesis.isDuplicate() ? cluster.read(call, GenesisStarter::lacksFillLimit) : completedFuture(true))
-            .thenCompose((isLacking) -> isLacking ?
-            cluster.execute(call, call.attributed(GenesisStarter.FILL_LIMIT)) : completedFuture(genesis));
+            .thenCompose((isLacking) -> isLacking ? limitMessages(call).thenCompose((ignore) ->
+            cluster.execute(call, call.attributed(GenesisStarter.FILL_LIMIT))) : completedFuture(genesis));
+    }
+
+    /** It fails for an unknown outcome, but not for the reject of a cluster below feature level 9. */
+    private CompletableFuture<Boolean> limitMessages(final HttpCall call)
+    {
+        return defaults.has(ChangedDefault.MESSAGE_LIMIT) ?
+            cluster.submit(call, call.attributed(GenesisStarter.MESSAGE_LIMIT)).thenApply(ClusterFacade::isRejected) :
+            completedFuture(false);
     }
 
     private CompletableFuture<Void> setFeatureLevel(final HttpCall call)

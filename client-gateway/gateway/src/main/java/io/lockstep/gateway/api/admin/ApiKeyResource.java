@@ -6,6 +6,7 @@ import io.lockstep.gateway.api.HttpCall;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.LevelProbe;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.JsonWriter;
@@ -18,6 +19,8 @@ import io.lockstep.gateway.security.Credential;
 import io.lockstep.gateway.security.Dialect;
 import io.lockstep.gateway.security.KeyOptions;
 import io.lockstep.gateway.security.Permission;
+import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.common.RejectCode;
 
 import java.util.EnumSet;
@@ -70,6 +73,7 @@ public final class ApiKeyResource
         router.signed("PUT", PATH, Permission.ADMIN, once(this::configure));
         router.signed("DELETE", PATH, Permission.ADMIN, once(this::revoke));
         router.signed("POST", PATH + "/rotation", Permission.ADMIN, once(this::rotate));
+        router.signed("POST", "/api/v1/admin/message-limit", Permission.ADMIN, this::setMessageLimit);
     }
 
     private void list(final HttpCall call)
@@ -228,6 +232,54 @@ public final class ApiKeyResource
         return changer(call)
             .thenCompose((changer) -> changer.revoke(call, apiKey, digest))
             .thenAccept((changed) -> call.reply(begin(changed).endObject()));
+    }
+
+    private CompletableFuture<Void> setMessageLimit(final HttpCall call)
+    {
+        final String keyName = limitedKeyName(call.params());
+        final int limit =
+            (int)call.params().mandatoryLong("messagesPerSecond", MessageLimit.OF_ALL_KEYS, MessageLimit.MAX);
+        call.params().requireAllRead();
+        if (!MessageLimit.isValid(limit, !keyName.isEmpty()))
+        {
+            throw ApiErrors.invalid("messagesPerSecond", "must be " + MessageLimit.RANGE + ", not " + limit);
+        }
+        final PlainCommand command = new PlainCommand(
+            "SetMessageLimit", OrderInfo.NONE, true, (client) -> client.setMessageLimit(keyName, limit));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome)
+                .field("keyName", keyName.isEmpty() ? null : keyName)
+                .field("messagesPerSecond", limit)
+                .endObject())
+            .thenAccept(call::reply);
+    }
+
+    /** Empty for all keys. Only the nodes know the principals, so a principal's id cannot be looked up. */
+    private String limitedKeyName(final Params params)
+    {
+        if (params.has("principal") && params.has("apiKey"))
+        {
+            throw ApiErrors.invalid("principal", "must not be sent with apiKey");
+        }
+        if (params.has("principal"))
+        {
+            final String principal = params.mandatory("principal");
+            if (!principal.matches("[!-~&&[^:;]]{1,64}"))
+            {
+                throw ApiErrors.invalid("principal", "must have 1 to 64 printable characters, and no space, : or ;");
+            }
+            return principal;
+        }
+        if (!params.has("apiKey"))
+        {
+            return "";
+        }
+        final KeyDigest digest = ApiKey.digestOf(params.mandatory("apiKey"));
+        if (null == keys.sealed(digest))
+        {
+            throw ApiErrors.invalid("apiKey", "is no key of this exchange");
+        }
+        return ApiKey.nameOf(digest);
     }
 
     private CompletableFuture<KeyChanger> changer(final HttpCall call)

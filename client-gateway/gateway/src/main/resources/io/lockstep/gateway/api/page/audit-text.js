@@ -113,6 +113,10 @@ const SENTENCES = {
     `${deadline ? 'Armed' : 'Disarmed'} the dead man's switch of account ${accountId} in ${symbol ?? 'all markets'}.`),
   CommandBarChanged: ({ fingerprint }) => (
     fingerprint ? `Barred the command ${fingerprint}.` : 'Lifted the bars on commands.'),
+  MessageLimitChanged: ({ keyName, messagesPerSecond }) => (messagesPerSecond < 0 ?
+    `Gave ${keyName} the message limit of all SBE keys.` :
+    `Set the message limit of ${keyName ?? 'all SBE keys'}: ` +
+    `${messagesPerSecond > 0 ? `${messagesPerSecond} a second` : 'none'}.`),
   FeatureLevelRaised: ({ featureLevel }) => `Raised the feature level to ${featureLevel}.`,
   CancelRequested: ({ orderId }) => `Cancelled order ${orderId}.`,
   SiteChanged: siteText,
