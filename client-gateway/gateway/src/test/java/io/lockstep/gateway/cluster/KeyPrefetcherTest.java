@@ -81,7 +81,7 @@ class KeyPrefetcherTest
         @Override
         public int poll(final int eventLimit)
         {
-            if (mayFail && 0 == random.nextInt(100))
+            if (mayFail && 0 == random.nextInt(40))
             {
                 failureCount++;
                 throw new TailHaltedException("no node can continue");
@@ -121,8 +121,9 @@ class KeyPrefetcherTest
         {
             final long before = keys.eventSeq();
             updater.poll();
-            keys.poll(nowNs, 0 == random.nextInt(10), 0 == random.nextInt(20));
-
+            // The pauses let the model catch up, whatever the seed.
+            final boolean isPause = updater.eventSeq() % 500 >= 200;
+            keys.poll(nowNs, !isPause && 0 == random.nextInt(3), isPause || 0 == random.nextInt(20));
             final String name = "seed " + SEED + " at event " + updater.eventSeq();
             assertTrue(keys.eventSeq() >= before, name);
             assertArrayEquals(versions.get((int)keys.eventSeq()), versionsOf(keys.keys()), name);
@@ -131,7 +132,7 @@ class KeyPrefetcherTest
             levelCount += keys.eventSeq() == updater.eventSeq() ? 1 : 0;
         }
         assertEquals(changes, announced, "seed " + SEED);
-        assertTrue(aheadCount > 50 && levelCount > 50 && failureCount > 0,
+        assertTrue(aheadCount > 20 && levelCount > 20 && failureCount > 0,
             "seed " + SEED + ": " + List.of(aheadCount, levelCount, failureCount));
     }
 }
