@@ -25,6 +25,7 @@ import java.util.Set;
  */
 public final class ImageMemoryLimiter implements CongestionControlSupplier
 {
+    private static final int DOCUMENTED_TERM_LENGTH = 1024 * 1024;
     private static final Set<Integer> REQUEST_STREAM_IDS = Set.of(
         AeronCluster.Configuration.ingressStreamId(), AeronArchive.Configuration.controlStreamId(),
         ConsensusModule.Configuration.consensusStreamId());
@@ -51,8 +52,7 @@ public final class ImageMemoryLimiter implements CongestionControlSupplier
         final MediaDriver.Context context,
         final CountersManager countersManager)
     {
-        final boolean isLarge =
-            termLength > ReplyChannelFilter.MAX_TERM_LENGTH && REQUEST_STREAM_IDS.contains(streamId);
+        final boolean isLarge = termLength > DOCUMENTED_TERM_LENGTH && REQUEST_STREAM_IDS.contains(streamId);
         final long bytes = isLarge ? (long)LogBufferDescriptor.PARTITION_COUNT * termLength : 0;
         if (usedBytes + bytes > budgetBytes)
         {

@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -23,22 +23,19 @@ import static io.aeron.CommonContext.INTERFACE_PARAM_NAME;
 import static io.aeron.CommonContext.LINGER_PARAM_NAME;
 import static io.aeron.CommonContext.MDC_CONTROL_MODE_PARAM_NAME;
 import static io.aeron.CommonContext.MDC_CONTROL_PARAM_NAME;
-import static io.aeron.CommonContext.MTU_LENGTH_PARAM_NAME;
 import static io.aeron.CommonContext.RESPONSE_CORRELATION_ID_PARAM_NAME;
 import static io.aeron.CommonContext.RESPONSE_ENDPOINT_PARAM_NAME;
 import static io.aeron.CommonContext.SESSION_ID_PARAM_NAME;
 import static io.aeron.CommonContext.STREAM_ID_PARAM_NAME;
-import static io.aeron.CommonContext.TERM_LENGTH_PARAM_NAME;
 import static io.aeron.CommonContext.TTL_PARAM_NAME;
 
 /**
  * Reduces the channel on which a request wants its replies to an address. Aeron would create the publication as the
- * client wrote it, before it authenticates that client. A few large buffers would exhaust the node's shared memory.
+ * client wrote it, before it authenticates that client. A few large buffers would exhaust the node's shared memory,
+ * and a reply that exceeds a small MTU would throw in each duty cycle.
  */
 final class ReplyChannelFilter
 {
-    static final int MAX_TERM_LENGTH = 1024 * 1024;
-
     /** A request may omit the lengths of its last fields, which its decoder then reads from the padding. */
     private static final int PADDING = 32;
     /** A lingering publication keeps its buffers. This is Aeron's default. */
@@ -47,7 +44,7 @@ final class ReplyChannelFilter
     private static final Set<String> ADDRESSING = Set.of(
         ENDPOINT_PARAM_NAME, INTERFACE_PARAM_NAME, MDC_CONTROL_PARAM_NAME, MDC_CONTROL_MODE_PARAM_NAME, TTL_PARAM_NAME,
         RESPONSE_CORRELATION_ID_PARAM_NAME, RESPONSE_ENDPOINT_PARAM_NAME, STREAM_ID_PARAM_NAME, ALIAS_PARAM_NAME,
-        FLOW_CONTROL_PARAM_NAME, GROUP_PARAM_NAME, GROUP_TAG_PARAM_NAME, EOS_PARAM_NAME, MTU_LENGTH_PARAM_NAME);
+        FLOW_CONTROL_PARAM_NAME, GROUP_PARAM_NAME, GROUP_TAG_PARAM_NAME, EOS_PARAM_NAME);
 
     private ReplyChannelFilter()
     {
@@ -95,21 +92,16 @@ final class ReplyChannelFilter
             return channel;
         }
 
-        final Map<String, String> asked = new HashMap<>();
-        uri.forEachParameter(asked::put);
-        asked.forEach((name, value) ->
+        final List<String> dropped = new ArrayList<>();
+        uri.forEachParameter((name, value) ->
         {
             if (!isAllowed(name, value))
             {
-                uri.remove(name);
+                dropped.add(name);
             }
         });
-        if (asked.containsKey(TERM_LENGTH_PARAM_NAME) && !uri.containsKey(TERM_LENGTH_PARAM_NAME))
-        {
-            uri.put(TERM_LENGTH_PARAM_NAME, Integer.toString(MAX_TERM_LENGTH));
-        }
-        return asked.keySet().stream().allMatch((name) -> asked.get(name).equals(uri.get(name))) ?
-            channel : uri.toString();
+        dropped.forEach(uri::remove);
+        return dropped.isEmpty() ? channel : uri.toString();
     }
 
     private static boolean isAllowed(final String name, final String value)
@@ -118,7 +110,6 @@ final class ReplyChannelFilter
         {
             return switch (name)
             {
-                case TERM_LENGTH_PARAM_NAME -> SystemUtil.parseSize(name, value) <= MAX_TERM_LENGTH;
                 case LINGER_PARAM_NAME -> SystemUtil.parseDuration(name, value) <= MAX_LINGER_NS;
                 // A tag could name one of the node's own publications.
                 case SESSION_ID_PARAM_NAME -> !ChannelUri.isTagged(value);

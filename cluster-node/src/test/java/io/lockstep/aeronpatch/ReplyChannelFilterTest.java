@@ -18,15 +18,14 @@ class ReplyChannelFilterTest
 {
     @ParameterizedTest
     @CsvSource({
-        "udp?endpoint=h:1|term-length=1m, udp?endpoint=h:1|term-length=1m",
-        "udp?endpoint=h:1|term-length=64k|mtu=1200|linger=0, udp?endpoint=h:1|term-length=64k|mtu=1200|linger=0",
-        "udp?endpoint=h:1|term-length=2m|sparse=false, udp?endpoint=h:1|term-length=1048576",
-        "udp?endpoint=h:1|term-length=much, udp?endpoint=h:1|term-length=1048576",
+        "udp?endpoint=h:1|term-length=64k|mtu=64|linger=0, udp?endpoint=h:1|linger=0",
+        "udp?endpoint=h:1|term-length=2m|sparse=false, udp?endpoint=h:1",
+        "udp?endpoint=h:1|linger=long, udp?endpoint=h:1",
         "udp?endpoint=h:1|linger=6s|so-sndbuf=1g|pub-wnd=1m|init-term-id=1, udp?endpoint=h:1",
         "'udp?endpoint=h:1|tags=1,2|session-id=tag:2', udp?endpoint=h:1",
         "udp?control=h:1|control-mode=dynamic|session-id=7, udp?control=h:1|control-mode=dynamic|session-id=7",
-        "ipc?term-length=1g, ipc?term-length=1048576"})
-    void shouldKeepOnlyTheAddressAndSmallerBuffers(final String asked, final String granted)
+        "ipc?term-length=1g, ipc"})
+    void shouldKeepOnlyWhatAddressesTheClient(final String asked, final String granted)
     {
         assertEquals(
             ChannelUri.parse("aeron:" + granted), ChannelUri.parse(ReplyChannelFilter.filter("aeron:" + asked)));

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.File;
 import java.util.ArrayList;
@@ -29,8 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 @Timeout(120)
 class ClientChannelTest
 {
-    private static final int MIB = 1024 * 1024;
-    private static final String GREEDY = "aeron:udp?endpoint=127.0.0.1:0|term-length=64m|sparse=false";
+    private static final int KIB = 1024;
 
     private final TestCluster cluster = TestCluster.launch(1);
     private final String nodeDirectory = cluster.properties(0).getProperty("aeron.dir");
@@ -43,18 +44,20 @@ class ClientChannelTest
         cluster.close();
     }
 
-    @Test
-    void shouldReplyThroughBuffersOfItsOwnChoice()
+    @ParameterizedTest
+    @ValueSource(strings = {"term-length=64m|sparse=false", "mtu=64"})
+    void shouldReplyThroughBuffersOfItsOwnChoice(final String settings)
     {
+        final String channel = "aeron:udp?endpoint=127.0.0.1:0|" + settings;
         try (AeronCluster session = AeronCluster.connect(new AeronCluster.Context().aeron(aeron)
             .ingressChannel("aeron:udp?term-length=1m").ingressEndpoints(cluster.ingressEndpoints())
-            .egressChannel(GREEDY).credentialsSupplier(credentials(TestPrincipals.TRADER_1001)));
+            .egressChannel(channel).credentialsSupplier(credentials(TestPrincipals.TRADER_1001)));
             AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
                 .aeronDirectoryName(cluster.clientAeronDirectoryName())
                 .controlRequestChannel("aeron:udp?endpoint=" + cluster.archiveEndpoints())
-                .controlResponseChannel(GREEDY).credentialsSupplier(credentials(TestPrincipals.FEED))))
+                .controlResponseChannel(channel).credentialsSupplier(credentials(TestPrincipals.FEED))))
         {
-            assertEquals(List.of(MIB, MIB), List.of(
+            assertEquals(List.of(1024 * KIB, 64 * KIB), List.of(
                 termLength(session.egressSubscription()), termLength(archive.controlResponsePoller().subscription())));
         }
     }
