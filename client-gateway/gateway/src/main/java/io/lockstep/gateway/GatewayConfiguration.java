@@ -217,13 +217,13 @@ public final class GatewayConfiguration
     private GatewayConfiguration(final SettingValues values)
     {
         this.values = values;
-        cqlAccess = CQL_ACCESS.of(values);
         values.requireBothOrNone(TLS_CERTIFICATE_FILE, TLS_KEY_FILE);
         fix = FIX.of(values, httpHost(), tlsCertificateFile(), values.get(TLS_KEY_FILE), maxBodyBytes());
         if (null != values.get(FEED_STATUS) && null == values.get(FEED_KEY_FILE))
         {
             throw values.error(FEED_KEY_FILE, "must be given with " + FEED_STATUS.name());
         }
+        cqlAccess = CQL_ACCESS.of(values);
         // A malformed file stops the start.
         watchedProcesses();
     }

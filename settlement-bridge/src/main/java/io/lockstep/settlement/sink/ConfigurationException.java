@@ -1,5 +1,7 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.settings.SettingsException;
+
 /** The configuration is invalid. The message names the key and the rule that it breaks. */
 public final class ConfigurationException extends RuntimeException
 {
@@ -8,5 +10,10 @@ public final class ConfigurationException extends RuntimeException
     public ConfigurationException(final String message)
     {
         super(message);
+    }
+
+    ConfigurationException(final SettingsException cause)
+    {
+        super(cause.getMessage(), cause);
     }
 }

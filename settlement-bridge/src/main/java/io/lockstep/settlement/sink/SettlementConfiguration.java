@@ -180,7 +180,7 @@ public final class SettlementConfiguration
         }
         catch (final SettingsException ex)
         {
-            throw new ConfigurationException(ex.getMessage());
+            throw new ConfigurationException(ex);
         }
     }
 

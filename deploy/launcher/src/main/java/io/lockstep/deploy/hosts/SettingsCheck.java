@@ -73,7 +73,10 @@ final class SettingsCheck
         }
         catch (final InvocationTargetException ex)
         {
-            if (ex.getCause() instanceof SettingsException error && !isAboutStandIn(error.getMessage(), properties))
+            // The bridge wraps the exception.
+            final Throwable cause =
+                ex.getCause() instanceof SettingsException ? ex.getCause() : ex.getCause().getCause();
+            if (cause instanceof SettingsException error && !isAboutStandIn(error.getMessage(), properties))
             {
                 throw error;
             }

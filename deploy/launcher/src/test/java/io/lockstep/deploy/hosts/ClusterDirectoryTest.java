@@ -324,6 +324,7 @@ class ClusterDirectoryTest
         Map.of(
             "gateway.http.tls.key.file=/etc/lockstep/key.pem", "must be given with http.tls.certificate.file",
             "feed.websocket.tls.key.file=/etc/lockstep/key.pem", "must be given with websocket.tls.certificate.file",
+            "bridge.cql.ranges.own=63", "must be shards from 1 to",
             "node.threading=dedicated", "dedicated needs idle")
             .forEach((setting, error) -> assertFails(error, () -> directory(dir).init(full().set(setting))));
     }
