@@ -55,7 +55,7 @@ public record SmallMachineOverlay(Instance instance, boolean hasStores, int core
         if (instance.hasOverlay() && NODE == role)
         {
             values.put("datagram.bytes", "8192");
-            if (!hasStores)
+            if (!hasStores && !options.isLowLatency())
             {
                 // The nodes start together, so each gets a fraction of a core for its warm-up.
                 values.put("warm.up.ms", "8000");
