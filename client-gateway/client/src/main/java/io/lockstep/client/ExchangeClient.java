@@ -143,7 +143,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 
     /**
      * Returns this session's share of its key's limit, in messages per second. It is 0 without a limit, and until the
-     * exchange has reported it, about a round trip after the first logon.
+     * exchange has reported it, within a second of the first logon.
      */
     public int messageLimit()
     {

@@ -15,7 +15,7 @@ final class MessagePacer
     /** The exchange rejects orders from 1 s on, and cancels from 2 s on. The margins are for resent copies. */
     private static final long ORDERS_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RECOVERY_NS = TimeUnit.MILLISECONDS.toNanos(750);
-    private static final long CANCELS_NS = TimeUnit.MILLISECONDS.toNanos(1_250);
+    private static final long CANCELS_NS = TimeUnit.MILLISECONDS.toNanos(900);
     /** A leader repeats a limit every second, but does not report that there is none. */
     private static final long CONFIRMATION_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

@@ -116,7 +116,7 @@ class OverloadTest
         {
             cancelCount++;
         }
-        assertEquals(750, cancelCount, 2);
+        assertEquals(400, cancelCount, 2);
     }
 
     @Test
