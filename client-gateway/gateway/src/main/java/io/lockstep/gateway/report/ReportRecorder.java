@@ -60,6 +60,9 @@ public final class ReportRecorder implements EventRecorder
         knownEventSeq = Math.max(model.eventSeq(), model.restoredEventSeq());
         journalEnd = store.lastMark();
         isRecording = false;
+        // A failure may have ended the last model within an event.
+        numberedCount = 0;
+        recordedCount = 0;
         reports.clear();
         if (continuesJournal(eventSeq, chainHash))
         {
