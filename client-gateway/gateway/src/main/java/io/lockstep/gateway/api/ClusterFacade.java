@@ -122,12 +122,6 @@ public final class ClusterFacade
         throw modelIsBehind();
     }
 
-    /** See {@link AsyncClusterClient#isFarBehind}. */
-    public boolean isFarBehind()
-    {
-        return port.isFarBehind();
-    }
-
     /** Sends a command that must be applied. Any other outcome fails the future with its error response. */
     public CompletableFuture<Outcome> execute(final HttpCall call, final ClusterCommand command)
     {
@@ -186,7 +180,7 @@ public final class ClusterFacade
         });
     }
 
-    static ApiException modelIsBehind()
+    public static ApiException modelIsBehind()
     {
         return ApiErrors.busy("the read model is behind, or too many queries are in flight");
     }

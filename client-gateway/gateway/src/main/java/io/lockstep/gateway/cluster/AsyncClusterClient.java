@@ -70,12 +70,6 @@ public interface AsyncClusterClient
         return read(caller, (model) -> query.get(), fallback, handOff);
     }
 
-    /** Whether the model lags by so much that commands no longer wait for it. */
-    default boolean isFarBehind()
-    {
-        return false;
-    }
-
     /**
      * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid
      * without a {@link #read}, provided that the data it shows has not changed.

@@ -73,7 +73,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private ClusterLink link;
     private Supplier<String> whyKeysAreStale = () -> null;
     private long prefetchLagNs = Long.MAX_VALUE;
-    private volatile boolean isFarBehind;
+    private boolean isFarBehind;
     private volatile Thread thread;
     private volatile boolean isConnected;
     private volatile boolean isClosed;
@@ -209,6 +209,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         if (!feed.hasCaughtUp() || null != feed.fault())
         {
             feed.keys().close();
+            isFarBehind = false;
             return 0;
         }
         answers.modelConfirmations().onRead(feed.eventSeq());
@@ -342,12 +343,6 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         final boolean isReady = Awaited.NOTHING == read.awaited() || feed.hasCaughtUp() && null == feed.fault();
         admit(PendingRequest.of(caller, read, clock.nanoTime()), isReady, handOff);
         return read.result();
-    }
-
-    @Override
-    public boolean isFarBehind()
-    {
-        return isFarBehind;
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,6 +33,8 @@ class LaggingModelTest
     private static final String ORDER = "/api/v3/order";
     private static final String OPEN_ORDERS = "/api/v3/openOrders";
     private static final String SYMBOL = "symbol=BTCUSDT";
+    private static final String LIMIT_ORDER =
+        SYMBOL + "&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=90&newClientOrderId=";
     private static final Pattern LAG = Pattern.compile("is (\\d+) ms behind");
 
     @Test
@@ -64,8 +65,10 @@ class LaggingModelTest
                 fix.send("q", "11=all|530=7");
                 fix.next("r", "11=all", "533=1");
                 final HttpResponse<String> all = exchange.signed(BOB, "DELETE", OPEN_ORDERS, SYMBOL);
-                assertEquals(200, all.statusCode(), all.body());
-                assertEquals(Optional.of("2"), all.headers().firstValue("X-Cancelled-Orders"));
+                assertTrue(all.body().contains("\"code\":-1007"), all.body());
+                assertEquals("[]", exchange.ok(BOB, "DELETE", OPEN_ORDERS, SYMBOL), "the first one was applied");
+                final HttpResponse<String> again = exchange.signed(ALICE, "POST", ORDER, LIMIT_ORDER + "http");
+                assertTrue(again.body().contains("\"code\":-1001"), again.body());
 
                 assertFollowsKeys(exchange);
             }
@@ -95,8 +98,7 @@ class LaggingModelTest
 
     private static void place(final FixExchange exchange, final FixKey key, final String id)
     {
-        exchange.ok(key, "POST", ORDER,
-            SYMBOL + "&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=90&newClientOrderId=" + id);
+        exchange.ok(key, "POST", ORDER, LIMIT_ORDER + id);
     }
 
     private static long lagMs(final FixExchange exchange)

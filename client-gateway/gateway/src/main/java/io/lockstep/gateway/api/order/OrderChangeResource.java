@@ -256,8 +256,7 @@ public final class OrderChangeResource
         final HttpCall call, final MassCancelCollector collector, final Outcome outcome)
     {
         final List<OrderInfo> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
-        // A model that is far behind would not serve a retry either, so the header must do to confirm the cancel.
-        return orders.size() == outcome.affectedOrders() || collector.isFull() || cluster.isFarBehind() ?
+        return orders.size() == outcome.affectedOrders() || collector.isFull() ?
             completedFuture(new CancelledOrders(outcome, orders, collector::list)) :
             cluster.readOrElse(call, (model) -> cancelledBefore(call, model, outcome), ClusterFacade::outcomeUnknown);
     }

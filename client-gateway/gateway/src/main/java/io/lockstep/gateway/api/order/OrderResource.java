@@ -27,9 +27,12 @@ import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -38,6 +41,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 /** The Binance routes that place, test, cancel and query single orders. */
 public final class OrderResource
 {
+    private static final Set<CloseReason> ENDED_BY_OWNER =
+        EnumSet.of(CloseReason.USER_REQUEST, CloseReason.MASS_CANCEL, CloseReason.REPLACED);
+
     private final ClusterFacade cluster;
     private final SymbolResolver symbols;
     private final OrderParams orderParams;
@@ -144,7 +150,8 @@ public final class OrderResource
     private CompletableFuture<Outcome> placeAgain(final HttpCall call, final NewOrder order, final Outcome first)
     {
         final NewOrder again = new NewOrder(order.terms(), order.trailingDelta(), true, order.needsFills());
-        return cluster.readOrElse(call, (model) -> isSignedAfterCancel(call, model, order), () -> false)
+        return cluster
+            .readOrElse(call, (model) -> isSignedAfterCancel(call, model, order), () -> isNewWithoutModel(first))
             .thenCompose((isNew) ->
             {
                 if (isNew)
@@ -155,6 +162,16 @@ public final class OrderResource
                 return preconditions.recordReject(call, again).thenCompose((isRejected) ->
                     isRejected ? cluster.requireApplied(call, order, first) : cluster.execute(call, again));
             });
+    }
+
+    /** Only the model knows when the owner cancelled. Without it, a new order could be taken for a retry. */
+    private static boolean isNewWithoutModel(final Outcome first)
+    {
+        if (null != first.order() && ENDED_BY_OWNER.contains(first.order().closeReason()))
+        {
+            throw ClusterFacade.modelIsBehind();
+        }
+        return false;
     }
 
     private boolean isSignedAfterCancel(final HttpCall call, final ReadModel model, final NewOrder order)
