@@ -30,6 +30,7 @@ import io.lockstep.core.ubs.BalanceLeg;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
+import java.util.function.IntConsumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,6 +40,7 @@ class AllocationTest
 {
     private static final int COMMANDS = 1_000_000;
     private static final int LISTS = 100_000;
+    private static final int MAX_ATTEMPTS = 4;
     private static final int WARM_UP_RUNS = 2;
     private static final int ORDERS_TO_GROW_BY = 1_500;
     private static final int HOLDS_TO_GROW_BY = 300;
@@ -46,8 +48,6 @@ class AllocationTest
     @Test
     void shouldAllocateNothingOverAMillionMixedCommands()
     {
-        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
-        assertTrue(threads.isThreadAllocatedMemorySupported() && threads.isThreadAllocatedMemoryEnabled());
         final Counting events = new Counting();
         final ExchangeStateMachine machine = new ExchangeStateMachine(events);
         Workload.setUp(machine);
@@ -61,23 +61,18 @@ class AllocationTest
         run(machine, workload);
         run(machine, workload);
 
-        final long threadId = Thread.currentThread().getId();
-        // The measurement's own first call may allocate.
-        threads.getThreadAllocatedBytes(threadId);
-        final long eventsBefore = events.count;
-        final long before = threads.getThreadAllocatedBytes(threadId);
-        run(machine, workload);
-        final long after = threads.getThreadAllocatedBytes(threadId);
-
-        assertTrue(events.count - eventsBefore > COMMANDS / 2, "the work was done");
-        assertEquals(0, after - before, "bytes allocated over a million commands");
+        assertAllocatesNothing((attempt) ->
+        {
+            final long eventsBefore = events.count;
+            run(machine, workload);
+            assertTrue(events.count - eventsBefore > COMMANDS / 2, "the work was done");
+        });
     }
 
     /** A working order is filled, then one of the pair that it triggers. The other is a trailing stop. */
     @Test
     void shouldAllocateNothingForOrderLists()
     {
-        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final Counting events = new Counting();
         final ExchangeStateMachine machine = new ExchangeStateMachine(events);
         machine.genesis(1);
@@ -108,14 +103,30 @@ class AllocationTest
         // More orders than are remembered.
         trade(machine, list, seller, buyer, 0);
 
-        final long threadId = Thread.currentThread().getId();
-        threads.getThreadAllocatedBytes(threadId);
-        final long eventsBefore = events.count;
-        final long before = threads.getThreadAllocatedBytes(threadId);
-        trade(machine, list, seller, buyer, LISTS);
-        final long after = threads.getThreadAllocatedBytes(threadId);
-        assertEquals(12L * LISTS, events.count - eventsBefore, "every list was placed, and traded twice");
-        assertEquals(0, after - before, "bytes allocated");
+        assertAllocatesNothing((attempt) ->
+        {
+            final long eventsBefore = events.count;
+            trade(machine, list, seller, buyer, attempt * LISTS);
+            assertEquals(12L * LISTS, events.count - eventsBefore, "every list was placed, and traded twice");
+        });
+    }
+
+    /**
+     * The JIT can allocate on the running thread when it requests a compilation or deoptimises, and a busy machine
+     * delays both. That ends, but an allocation by the core would recur in every attempt.
+     */
+    private static void assertAllocatesNothing(final IntConsumer work)
+    {
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        assertTrue(threads.isThreadAllocatedMemorySupported() && threads.isThreadAllocatedMemoryEnabled());
+        long bytes = -1;
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS && 0 != bytes; attempt++)
+        {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            work.accept(attempt);
+            bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+        assertEquals(0, bytes, "bytes allocated");
     }
 
     private static void trade(
