@@ -17,7 +17,7 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Bounds the garbage of following orders, while nobody subscribes. The budgets hold without escape analysis. */
+/** Bounds the read model's allocation for each order, with no subscribers. The budgets need no escape analysis. */
 class FollowingAllocationTest
 {
     private static final int ORDERS = 20_000;
