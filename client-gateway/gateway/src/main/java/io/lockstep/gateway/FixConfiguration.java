@@ -1,5 +1,6 @@
 package io.lockstep.gateway;
 
+import io.lockstep.gateway.api.ChainPolicy;
 import io.lockstep.gateway.fix.FixLimits;
 import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.settings.ChangedDefault;
@@ -32,8 +33,15 @@ record FixConfiguration(
     FixLimits limits,
     boolean rejectsContradictions,
     boolean keepsOrderId,
+    boolean rejectsUnknownChains,
     boolean sharesLogons)
 {
+    ChainPolicy chainPolicy()
+    {
+        final ChainPolicy following = rejectsUnknownChains ? ChainPolicy.POSSIBLE_CHAINS : ChainPolicy.KNOWN_CHAINS;
+        return keepsOrderId ? following : ChainPolicy.OWN_ORDER;
+    }
+
     /** The configuration keys. */
     static final class Keys
     {
@@ -48,6 +56,7 @@ record FixConfiguration(
         private final Setting<Long> maxPendingBytes;
         private final Setting<String> contradictions;
         private final Setting<Boolean> keepsOrderId;
+        private final Setting<String> unknownChains;
         private final Setting<Boolean> sharesLogons;
 
         Keys(final Settings keys)
@@ -73,11 +82,13 @@ record FixConfiguration(
                 "1000000", "messages from a FIX session, above which it is logged out; 0 for no limit");
             maxPendingBytes = keys.add("fix.max.pending.bytes", Rule.number(262_144, 1_073_741_824, "bytes"),
                 "4194304", "unsent backlog at which a slow FIX reader is disconnected");
-            contradictions = keys.add(ChangedDefault.FIX_CONTRADICTIONS,
-                Rule.matching("ignore or reject", Pattern.compile("ignore|reject")),
+            final Rule<String> ignoreOrReject = Rule.matching("ignore or reject", Pattern.compile("ignore|reject"));
+            contradictions = keys.add(ChangedDefault.FIX_CONTRADICTIONS, ignoreOrReject,
                 "the answer to an order whose Account(1) or Currency(15) contradicts its key or its symbol");
             keepsOrderId = keys.add(ChangedDefault.FIX_ORDER_ID, Rule.flag(),
                 "whether a plain replacement keeps its OrderID(37), from feature level 8 on");
+            unknownChains = keys.add(ChangedDefault.FIX_UNKNOWN_CHAINS, ignoreOrReject,
+                "the answer to a query of a replaced order, if nothing says whether it began a chain");
             sharesLogons = keys.add(ChangedDefault.FIX_SHARED_LOGON, Rule.flag(),
                 "whether one address may use a signed Logon for each kind of session");
         }
@@ -103,7 +114,8 @@ record FixConfiguration(
                 new FixLimits(
                     values.getInt(maxSessions), values.getInt(reservedSessions), values.getInt(maxSessionsPerAccount),
                     values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)),
-                "reject".equals(values.get(contradictions)), values.get(keepsOrderId), values.get(sharesLogons));
+                "reject".equals(values.get(contradictions)), values.get(keepsOrderId),
+                "reject".equals(values.get(unknownChains)), values.get(sharesLogons));
             // Refusing the Logon would be too late: the client has sent its password by then.
             if (!served.isEmpty() && null == configuration.certificateFile() &&
                 !Arrays.stream(configuration.hosts().split(",")).allMatch(Keys::isLoopback))

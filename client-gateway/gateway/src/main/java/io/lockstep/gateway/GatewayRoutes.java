@@ -3,6 +3,7 @@ package io.lockstep.gateway;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.api.ApiSpecResource;
 import io.lockstep.gateway.api.ChainFollower;
+import io.lockstep.gateway.api.ChainPolicy;
 import io.lockstep.gateway.api.ClusterFacade;
 import io.lockstep.gateway.api.HealthResource;
 import io.lockstep.gateway.api.HistoryPager;
@@ -82,7 +83,7 @@ public final class GatewayRoutes
     {
         return create(
             port, keys, fileExecutor, listenKeys, limits, history, venue, epochMicros, PublicIdLookup.NONE,
-            AdminSettings.UNSET, ExecutionIds.REPORT, false);
+            AdminSettings.UNSET, ExecutionIds.REPORT, ChainPolicy.OWN_ORDER);
     }
 
     /**
@@ -104,14 +105,14 @@ public final class GatewayRoutes
         final PublicIdLookup feeds,
         final AdminSettings admin,
         final ExecutionIds executionIds,
-        final boolean keepsFixOrderId)
+        final ChainPolicy chainPolicy)
     {
         final Router router = new Router();
         final RequestRateLimiter meter = new RequestRateLimiter(
             limits, () -> epochMicros.getAsLong() / 1_000, port::orderRates);
         final ClientOrderIdGenerator clientOrderIds = new ClientOrderIdGenerator();
         final OrderParams orderParams = new OrderParams(clientOrderIds);
-        final ChainFollower chains = new ChainFollower(port, keepsFixOrderId);
+        final ChainFollower chains = new ChainFollower(port, chainPolicy);
         new HealthResource(port).addTo(router);
         new ApiSpecResource().addTo(router);
         new WebPageResource(port).addTo(router);

@@ -117,7 +117,7 @@ public final class GatewayServer implements AutoCloseable
             final ApiRequestFilter gate = GatewayRoutes.create(
                 agent, keys, fileExecutor, listenKeys, configuration.rateLimits(),
                 new HistoryPager(storedHistory, historyExecutor), configuration.venue(), epochMicros, feeds,
-                configuration.admin(), configuration.executionIds(), fix.keepsOrderId());
+                configuration.admin(), configuration.executionIds(), fix.chainPolicy());
             fixSessions = new FixAcceptor(
                 gate, fix.ports().isEmpty() ? Map.of() : FixApplications.create(agent, hub, gate, fix, reports),
                 fix.limits(), fixTls, epochMicros, reports.isOpen() ? configuration.reports().dir() : null,

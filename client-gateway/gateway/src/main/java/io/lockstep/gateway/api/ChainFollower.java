@@ -33,6 +33,7 @@ public final class ChainFollower
 
     private final ClusterFacade cluster;
     private final boolean keepsOrderId;
+    private final boolean rejectsUnknownChains;
 
     /** The last command that was sent for a request, and its outcome. */
     public record Attempt(OrderChange command, Outcome outcome)
@@ -52,11 +53,17 @@ public final class ChainFollower
         }
     }
 
-    /** @param keepsOrderId whether FIX reports one OrderID for a chain. Otherwise every id means its own order. */
-    public ChainFollower(final AsyncClusterClient port, final boolean keepsOrderId)
+    public ChainFollower(final AsyncClusterClient port, final ChainPolicy policy)
     {
         this.cluster = new ClusterFacade(port);
-        this.keepsOrderId = keepsOrderId;
+        this.keepsOrderId = ChainPolicy.OWN_ORDER != policy;
+        this.rejectsUnknownChains = ChainPolicy.POSSIBLE_CHAINS == policy;
+    }
+
+    /** Whether a replaced order, of whose chain the model has no order, may answer for its id if the store cannot. */
+    public boolean mayAnswerForItself(final AccountView account, final long orderId)
+    {
+        return !rejectsUnknownChains && !account.hasEvictedChain(orderId);
     }
 
     /** Returns the retained order of any account that the id means, or null. */

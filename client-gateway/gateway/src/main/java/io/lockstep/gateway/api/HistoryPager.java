@@ -351,18 +351,26 @@ public final class HistoryPager
             });
     }
 
-    /** The last order of an evicted chain. The status of its first order says nothing about how the chain ended. */
+    /**
+     * The last order of an evicted chain. The status of its first order says nothing about how the chain ended.
+     *
+     * @param withoutStore answers if the store is absent or down, or lacks the order; null to fail the call then.
+     */
     public void endOfChain(
-        final HttpCall call, final ReadModel model, final OrderInfo first, final Consumer<OrderInfo> reader)
+        final HttpCall call,
+        final ReadModel model,
+        final OrderInfo first,
+        final Consumer<OrderInfo> reader,
+        final Runnable withoutStore)
     {
         final Dropped dropped =
             droppedFrom(call.accountIn(model).orders(HistoryQuery.newest(first.instrumentId(), 1)), model);
-        final Function<String, ApiException> lacking = (store) -> ApiErrors.tooFarBack(
-            "orderId: order " + first.orderId() + " was replaced; the orders that followed it are no longer kept " +
-            "here, and " + store);
+        final Consumer<String> lacking = null != withoutStore ? (store) -> withoutStore.run() :
+            (store) -> call.fail(ApiErrors.tooFarBack("orderId: order " + first.orderId() +
+            " was replaced; the orders that followed it are no longer kept here, and " + store));
 
-        ask(call, lacking, () -> reader.accept(Optional.ofNullable(older.endOfChain(first.orderId(), dropped))
-            .orElseThrow(() -> lacking.apply("the store lacks them"))));
+        askOrElse(call, lacking, () -> Optional.ofNullable(older.endOfChain(first.orderId(), dropped))
+            .ifPresentOrElse(reader, () -> lacking.accept("the store lacks them")));
     }
 
     /**

@@ -128,6 +128,12 @@ public final class AccountView
         return latestOfChain(null == named ? orders.chains.chainOf(accountId, clientOrderId) : named.orderId());
     }
 
+    /** Whether this id is known to be that of a chain of which the model has evicted a replacement. */
+    public boolean hasEvictedChain(final long orderId)
+    {
+        return orders.chains.evicted().contains(orderId);
+    }
+
     /** Whether this id may be that of a chain whose later orders the model lacks. */
     public boolean mayLackChain(final long orderId)
     {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -197,6 +198,36 @@ class ChainFollowerTest
         assertHas(query("1"), "\"code\":-1127");
         RestartedModel.reload(http.cluster.model);
         assertHas(query("1"), "\"code\":-1127");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void shouldAnswerAsRelease07DidUnlessTheOrderIsKnownToHaveBegunAChain(
+        final boolean hasStore, final boolean isFromFile) throws IOException
+    {
+        http = HttpFixture.followingChains(directory, hasStore, ChainPolicy.KNOWN_CHAINS);
+        script = http.cluster.script;
+        fillChain(1);
+        replaceWithoutChain(5);
+        closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS);
+        http.cluster.answer = this::report;
+        assertHas(query("1"), "\"code\":-1127");
+
+        if (isFromFile)
+        {
+            RestartedModel.reloadWithoutEvictedChains(http.cluster.model);
+        }
+        else
+        {
+            RestartedModel.restart(http.cluster.model, ALICE, 10_000);
+        }
+
+        assertHas(query("5"), CANCELED, "\"orderId\":5");
+        if (hasStore)
+        {
+            http.store = http.everything();
+            assertHas(query("1"), FILLED, "\"orderId\":3");
+        }
     }
 
     @Test

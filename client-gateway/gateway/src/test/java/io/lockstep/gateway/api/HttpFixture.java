@@ -96,19 +96,25 @@ public final class HttpFixture implements AutoCloseable
     public HttpFixture(
         final Path directory, final WebSocketLimits limits, final RateLimits rateLimits) throws IOException
     {
-        this(directory, limits, rateLimits, true, false);
+        this(directory, limits, rateLimits, true, ChainPolicy.OWN_ORDER);
     }
 
     /** A gateway that has no store configured. */
     public static HttpFixture withoutStore(final Path directory) throws IOException
     {
-        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, false, false);
+        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, false, ChainPolicy.OWN_ORDER);
     }
 
     /** A gateway that takes the OrderID of a FIX chain for its latest order. */
     public static HttpFixture followingChains(final Path directory, final boolean hasStore) throws IOException
     {
-        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, hasStore, true);
+        return followingChains(directory, hasStore, ChainPolicy.POSSIBLE_CHAINS);
+    }
+
+    static HttpFixture followingChains(final Path directory, final boolean hasStore, final ChainPolicy policy)
+        throws IOException
+    {
+        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, hasStore, policy);
     }
 
     private HttpFixture(
@@ -116,7 +122,7 @@ public final class HttpFixture implements AutoCloseable
         final WebSocketLimits limits,
         final RateLimits rateLimits,
         final boolean hasStore,
-        final boolean followsChains) throws IOException
+        final ChainPolicy chainPolicy) throws IOException
     {
         final Path file = directory.resolve("api.keys");
         final StringBuilder lines = new StringBuilder();
@@ -136,7 +142,7 @@ public final class HttpFixture implements AutoCloseable
             new HistoryPager(hasStore ? older : null, Runnable::run), "XTST", epochMicros,
             (query) -> CompletableFuture.completedFuture(
                 "{\"orderId\":" + query.orderId() + ",\"publicOrderId\":7,\"sessionId\":\"1\",\"sequence\":9}"),
-            AdminSettings.UNSET, ExecutionIds.REPORT, followsChains);
+            AdminSettings.UNSET, ExecutionIds.REPORT, chainPolicy);
         webSockets =
             new WebSocketAcceptor(hub, new StreamNameResolver(cluster, hub, listenKeys), gate, limits, epochMicros);
         server = new HttpServer(

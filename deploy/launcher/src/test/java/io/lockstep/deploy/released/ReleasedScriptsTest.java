@@ -124,7 +124,7 @@ class ReleasedScriptsTest
             assertTrue(amendmentId(orderId) > FIRST_REPORT_ID);
             assertCancels(orderId);
         }
-        assertStatus(FeatureLevel.LATEST, Set.of("fix.contradictions=ignore"));
+        assertStatus(FeatureLevel.LATEST, Set.of("fix.contradictions=ignore", "fix.unknown.chains=ignore"));
     }
 
     private void setUp(final String createKeys) throws IOException

@@ -382,7 +382,8 @@ public final class OrderResource
             }
             else if (call.accountIn(model).mayLackChain(name.orderId()))
             {
-                history.endOfChain(call, model, named, reply);
+                final boolean mayBeOwn = chains.mayAnswerForItself(call.accountIn(model), name.orderId());
+                history.endOfChain(call, model, named, reply, mayBeOwn ? replyOwn : null);
             }
             else
             {

@@ -37,6 +37,12 @@ public final class EvictedChainSet
         highestUnknownId = Math.max(highestUnknownId, orderId);
     }
 
+    /** True only if an evicted order has continued a chain with this id. */
+    public boolean contains(final long chainOrderId)
+    {
+        return ids.contains(chainOrderId);
+    }
+
     /** False if no evicted order has continued a chain with this id. */
     public boolean mayContain(final long chainOrderId)
     {

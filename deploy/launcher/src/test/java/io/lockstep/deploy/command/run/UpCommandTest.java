@@ -132,22 +132,23 @@ class UpCommandTest
     }
 
     @Test
-    void shouldKeepTheExecutionIdsAndNameNoNewKeyWhenAnExchangeWithDataChangesItsDefaults() throws IOException
+    void shouldKeepTheExecutionIdsAndNameSingleKeysWhenAnExchangeWithDataChangesItsDefaults() throws IOException
     {
         saveAsRelease(Map.of("fix", ""));
         Files.createDirectories(new Instance(dir).data("node0"));
         for (int run = 0; run < 2; run++)
         {
             up("--defaults", "0.8");
-            assertEquals("api.keys.strict.staff=true\nfix.contradictions=reject\n" + FIX_OF_07 + "fence.payouts=true\n",
-                defaultSettings());
+            assertEquals("api.keys.strict.staff=true\nfix.contradictions=reject\n" + FIX_OF_07 +
+                "fix.unknown.chains=reject\nfence.payouts=true\n", defaultSettings());
         }
 
         final List<String> said = new ArrayList<>();
         new DefaultsChanger(new Instance(dir), Defaults.V0_7).apply(said::add);
         assertEquals("fix.contradictions changes from reject to ignore", said.get(0));
-        assertEquals("start.creates.cluster changes from false to true", said.get(1));
-        assertTrue(said.get(2).startsWith("execution.ids stays event, because"), said.toString());
+        assertEquals("fix.unknown.chains changes from reject to ignore", said.get(1));
+        assertEquals("start.creates.cluster changes from false to true", said.get(2));
+        assertTrue(said.get(3).startsWith("execution.ids stays event, because"), said.toString());
     }
 
     @Test
