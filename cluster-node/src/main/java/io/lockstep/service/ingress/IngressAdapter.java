@@ -93,7 +93,7 @@ public final class IngressAdapter
             events.countProofFailure(failure);
             return;
         }
-        limiter.beginEntry(session.principal(), timestampNs);
+        limiter.beginEntry(session, timestampNs);
         final int proofLength = session.hasProof() ? ProofEnvelope.LENGTH : 0;
         final int message = offset + proofLength;
         final int messageLength = length - proofLength;

@@ -137,7 +137,7 @@ public final class MessageLimitEnforcer
             return;
         }
 
-        final int limit = limiter.limitOf(sessions.get(0).principal(), key.budget());
+        final int limit = limiter.limitOf(sessions.get(0), key.budget());
         final boolean isReported = limit != key.activity().limit() || isReportDue && MessageLimit.UNLIMITED != limit;
         key.activity().limit(limit);
         report.usedNs(key.budget().usedNs()).messagesPerSecond(limit).sessionCount(sessions.size());

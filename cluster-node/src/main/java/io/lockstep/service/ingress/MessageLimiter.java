@@ -14,7 +14,7 @@ import io.lockstep.service.egress.ResultPublisher;
 import io.lockstep.service.events.EventPublisher;
 import io.lockstep.service.ingress.DeduplicationRule.Scope;
 import io.lockstep.service.session.CommandContext;
-import io.lockstep.service.session.Principal;
+import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.Role;
 import io.lockstep.service.verdict.MessageBudget;
 import io.lockstep.service.verdict.MessageBudgets;
@@ -36,10 +36,11 @@ final class MessageLimiter
     private final ResultPublisher replies;
     private final Deduplicator deduplicator;
     private final MessageBudgets budgets;
-    private final LongPredicate isSuspended;
+    private final LongPredicate isActive;
     /** Of the current log entry's sender; null if that is not metered. */
     private MessageBudget budget;
     private int limit;
+    private long revision;
 
     MessageLimiter(
         final CommandContext command,
@@ -55,7 +56,7 @@ final class MessageLimiter
         this.replies = replies;
         this.deduplicator = deduplicator;
         this.budgets = budgets;
-        this.isSuspended = this::isSuspended;
+        this.isActive = this::isActive;
     }
 
     MessageBudgets budgets()
@@ -63,23 +64,30 @@ final class MessageLimiter
         return budgets;
     }
 
-    /** The limit in force. A key that has one drops to the lowest while all its accounts are suspended. */
-    int limitOf(final Principal principal, final MessageBudget itsBudget)
+    /** Changes with each command that can change the limit in force of any key. */
+    long revision()
     {
-        final int set = MessageLimit.OF_ALL_KEYS == itsBudget.ownLimit() ? budgets.limitOfAll() : itsBudget.ownLimit();
-        return MessageLimit.UNLIMITED != set && principal.hasOnlyAccounts(isSuspended) ? MessageLimit.MIN : set;
+        return revision;
     }
 
-    private boolean isSuspended(final long accountId)
+    /** The limit in force. A key that has one drops to the lowest while all its accounts are suspended. */
+    int limitOf(final ConnectedSession session, final MessageBudget itsBudget)
+    {
+        final int set = MessageLimit.OF_ALL_KEYS == itsBudget.ownLimit() ? budgets.limitOfAll() : itsBudget.ownLimit();
+        return MessageLimit.UNLIMITED != set &&
+            session.suspensions().areAllSuspended(session.principal(), revision, isActive) ? MessageLimit.MIN : set;
+    }
+
+    private boolean isActive(final long accountId)
     {
         final Account account = core.balances().account(accountId);
-        return null != account && AccountStatus.SUSPENDED == account.status();
+        return null == account || AccountStatus.SUSPENDED != account.status();
     }
 
     /** Call it once the sender is proven, so that a forger cannot spend a key's budget. */
-    void beginEntry(final Principal sender, final long timestampNs)
+    void beginEntry(final ConnectedSession sender, final long timestampNs)
     {
-        budget = sender.isMetered() ? budgets.of(sender.keyName()) : null;
+        budget = sender.principal().isMetered() ? budgets.of(sender.principal().keyName()) : null;
         if (null != budget)
         {
             budget.drain(timestampNs);
@@ -105,6 +113,10 @@ final class MessageLimiter
     /** Charges a valid command. Returns whether it is within the limit. */
     boolean charge(final CommandDecoder decoder)
     {
+        if (CommandKind.UPDATE_ACCOUNT == decoder.kind())
+        {
+            revision++;
+        }
         if (null == budget)
         {
             return true;
@@ -158,6 +170,7 @@ final class MessageLimiter
         }
         else if (budgets.setLimit(name, messagesPerSecond))
         {
+            revision++;
             settings.onMessageLimitSet(name, messagesPerSecond);
         }
         else

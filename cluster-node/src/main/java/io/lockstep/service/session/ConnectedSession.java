@@ -12,6 +12,7 @@ import io.lockstep.sbe.client.Packing;
 public final class ConnectedSession
 {
     private final ClientSession clientSession;
+    private final SuspensionTracker suspensions = new SuspensionTracker();
     private Principal principal;
     /** Null until the session is first back pressured. */
     private ReplyBacklog backlog;
@@ -41,6 +42,11 @@ public final class ConnectedSession
     public Principal principal()
     {
         return principal;
+    }
+
+    public SuspensionTracker suspensions()
+    {
+        return suspensions;
     }
 
     void isGranted(final boolean isGranted)

@@ -276,20 +276,26 @@ public final class Principal
         return 2 == accountRanges.length && accountRanges[0] == accountRanges[1] ? accountRanges[0] : 0;
     }
 
-    /** Whether it has accounts, and all of them pass a test. It stops at the first that fails. */
-    public boolean hasOnlyAccounts(final LongPredicate test)
+    boolean hasAccounts()
+    {
+        return accountRanges.length > 0;
+    }
+
+    /** Returns one of its accounts from this id on that passes a test, or 0. */
+    long findAccount(final long fromId, final LongPredicate test)
     {
         for (int i = 0; i < accountRanges.length; i += 2)
         {
-            for (long n = 0; n <= accountRanges[i + 1] - accountRanges[i]; n++)
+            final long first = Math.max(fromId, accountRanges[i]);
+            for (long n = 0; n <= accountRanges[i + 1] - first; n++)
             {
-                if (!test.test(accountRanges[i] + n))
+                if (test.test(first + n))
                 {
-                    return false;
+                    return first + n;
                 }
             }
         }
-        return accountRanges.length > 0;
+        return 0;
     }
 
     /** The principal's highest account id; 0 if it has no accounts. */
