@@ -193,16 +193,31 @@ class MessageLimitTest
         assertEquals(2, reports().size());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, -1, 101", "1000, 0, 101", "0, 1000, 101", "0, -1, 2000"})
+    void shouldGiveTheKeyOfASuspendedAccountTheLowestLimitUnlessThereAreNoLimits(
+        final int limitOfAll, final int ownLimit, final int admittedCount)
+    {
+        setLimit("", limitOfAll);
+        setLimit("firm", ownLimit);
+        send(firm, query());
+        tick(100);
+        setStatus(AccountStatus.SUSPENDED);
+
+        assertEquals(admittedCount, countAdmitted(firm, this::order));
+    }
+
     @Test
-    void shouldGiveTheKeyOfASuspendedAccountTheLowestLimit()
+    void shouldKeepTheLimitOfAKeyThatHasAnActiveAccount()
     {
         setLimit("", 1_000);
-        service.send(new UpdateAccountEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).accountId(1001)
-            .feeGroupId(0).accountStatus(AccountStatus.SUSPENDED).cancelOrders(Bool.FALSE).limit());
-
-        assertEquals(List.of("100 / 1"), reportsAfter(NONE));
-        assertEquals(101, countAdmitted(firm, this::order));
+        setStatus(AccountStatus.SUSPENDED);
         assertEquals(1_001, countAdmitted(open("broker", "1001-1002"), this::query));
+        assertEquals(101, countAdmitted(firm, this::query));
+
+        setStatus(AccountStatus.ACTIVE);
+        tick(2_000);
+        assertEquals(1_001, countAdmitted(firm, this::query));
     }
 
     @Test
@@ -297,6 +312,13 @@ class MessageLimitTest
     private RejectCode setLimit(final String keyName, final int messagesPerSecond)
     {
         return send(service.session, encodeLimit(keyName, messagesPerSecond));
+    }
+
+    private RejectCode setStatus(final AccountStatus status)
+    {
+        return send(service.session, new UpdateAccountEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++lastId).accountId(1001).feeGroupId(0).accountStatus(status).cancelOrders(Bool.FALSE)
+            .limit());
     }
 
     private int encodeLimit(final String keyName, final int messagesPerSecond)

@@ -70,11 +70,14 @@ final class MessageLimiter
         return revision;
     }
 
-    /** The limit in force. A key that has one drops to the lowest while all its accounts are suspended. */
+    /**
+     * The limit in force. It drops to the lowest while all the key's accounts are suspended, also for an exempt key.
+     * An exchange that has no limit for this key or for all must serve it as earlier releases did.
+     */
     int limitOf(final ConnectedSession session, final MessageBudget itsBudget)
     {
         final int set = MessageLimit.OF_ALL_KEYS == itsBudget.ownLimit() ? budgets.limitOfAll() : itsBudget.ownLimit();
-        return MessageLimit.UNLIMITED != set &&
+        return (MessageLimit.UNLIMITED != set || MessageLimit.UNLIMITED != budgets.limitOfAll()) &&
             session.suspensions().areAllSuspended(session.principal(), revision, isActive) ? MessageLimit.MIN : set;
     }
 
