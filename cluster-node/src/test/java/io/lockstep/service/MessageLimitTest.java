@@ -52,6 +52,7 @@ class MessageLimitTest
     private static final long PRICE = 5_000_000;
     private static final int VERDICTS = 1_024;
     private static final int ENDLESS = 2_000;
+    private static final int TOLERATED = 8_192;
 
     private final ServiceFixture service = new ServiceFixture(new VerdictStore(VERDICTS)).startEmpty().setUp();
     private final KeyActivities activities = new KeyActivities();
@@ -109,26 +110,48 @@ class MessageLimitTest
     void shouldRejectOrdersThenCancelsAndThenLockTheKeyOutUntilItsUsageHasDrained()
     {
         setLimit("", 100);
-        final ConnectedSession second = open("firm", "1001");
-        open("other", "1002");
+        final ConnectedSession first = open("flood", "1001");
+        final ConnectedSession second = open("flood", "1001");
 
-        assertEquals(101, countAdmitted(firm, this::order));
+        assertEquals(101, countAdmitted(first, this::order));
         assertEquals("o" + lastId, TestClient.result(service.egress.replies.get(0)).requestId());
         assertEquals(101, service.core.openOrderCount());
-        assertEquals(99, countAdmitted(firm, () -> service.massCancel(1001)));
-        LongStream.range(0, 98).forEach((i) -> assertEquals(BUSY, send(firm, order())));
+        assertEquals(99, countAdmitted(first, () -> service.massCancel(1001)));
+        LongStream.range(0, 98 + TOLERATED).forEach((i) -> assertEquals(BUSY, send(first, query())));
         assertEquals(Set.of(), closedIds);
 
-        send(firm, order());
-        assertEquals(Set.of(firm.id(), second.id()), closedIds);
-        List.of(firm, second).forEach(enforcer::onClose);
+        send(first, order());
+        assertEquals(Set.of(first.id(), second.id()), closedIds);
+        List.of(first, second).forEach(enforcer::onClose);
         tick(2_900);
-        assertTrue(activities.isLockedOut("firm"));
-        final ConnectedSession racing = open("firm", "1001");
+        assertTrue(activities.isLockedOut("flood"));
+        final ConnectedSession racing = open("flood", "1001");
         assertTrue(closedIds.contains(racing.id()));
         tick(100);
-        assertFalse(activities.isLockedOut("firm"));
+        assertFalse(activities.isLockedOut("flood"));
         assertEquals(1, activities.lockoutCount());
+
+        assertEquals(300 + 300, countUntilClosed(open("flood", "1001"), this::query), 1, "3 s of tolerance regained");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 3000", "0, 65536"})
+    void shouldTolerateOnceWhatWasSentUnderAHigherLimit(final int earlierLimit, final int inFlightCount)
+    {
+        setLimit("", earlierLimit);
+        final ConnectedSession busy = open("busy", "1001");
+        setLimit("", 100);
+
+        assertEquals(300 + TOLERATED + inFlightCount, countUntilClosed(busy, this::query), 3);
+    }
+
+    @Test
+    void shouldRepeatTheReportOfALogonAfterTheFirstMessage()
+    {
+        setLimit("", 100);
+
+        assertEquals(List.of("100 / 1"), reportsAfter(send(firm, query())));
+        assertEquals(List.of(), reportsAfter(send(firm, query())));
     }
 
     @Test
@@ -176,7 +199,7 @@ class MessageLimitTest
         assertEquals(ENDLESS, countAdmitted(firm, () -> new ReportQueryEncoder()
             .wrapAndApplyHeader(service.buffer, 0, service.header).accountId(1001).afterAccountSeq(0).lastAccountSeq(0)
             .server(0).kind(ReportQueryKind.SEQUENCE).limit()));
-        assertEquals(Set.of(firm.id()), closedIds);
+        assertEquals(BUSY, send(firm, query()));
     }
 
     @Test
@@ -189,6 +212,7 @@ class MessageLimitTest
         assertEquals(List.of("0 / 2", "0 / 2"), reportsAfter(setLimit("firm", MessageLimit.UNLIMITED)));
         assertEquals(ENDLESS, countAdmitted(firm, this::query));
         assertEquals(List.of("1000 / 2", "1000 / 2"), reportsAfter(setLimit("firm", MessageLimit.OF_ALL_KEYS)));
+        assertEquals(List.of("100 / 2", "100 / 2"), reportsAfter(setStatus(AccountStatus.SUSPENDED)));
         tick(1_000);
         assertEquals(2, reports().size());
     }
@@ -293,7 +317,6 @@ class MessageLimitTest
     private List<String> reportsAfter(final RejectCode change)
     {
         assertEquals(NONE, change);
-        tick(100);
         return reports();
     }
 
@@ -302,9 +325,13 @@ class MessageLimitTest
         final List<String> reports = new ArrayList<>();
         for (final DirectBuffer reply : service.egress.replies)
         {
-            final MessageLimitReportDecoder report =
-                new MessageLimitReportDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder());
-            reports.add(report.messagesPerSecond() + " / " + report.sessionCount());
+            final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reply, 0);
+            if (MessageLimitReportDecoder.TEMPLATE_ID == header.templateId())
+            {
+                final MessageLimitReportDecoder report =
+                    new MessageLimitReportDecoder().wrapAndApplyHeader(reply, 0, header);
+                reports.add(report.messagesPerSecond() + " / " + report.sessionCount());
+            }
         }
         return reports;
     }
@@ -358,6 +385,16 @@ class MessageLimitTest
         while (count < ENDLESS && BUSY != send(session, command.getAsInt()))
         {
             count++;
+        }
+        return count;
+    }
+
+    private int countUntilClosed(final ConnectedSession session, final IntSupplier command)
+    {
+        int count = 0;
+        for (; count < 100_000 && !closedIds.contains(session.id()); count++)
+        {
+            send(session, command.getAsInt());
         }
         return count;
     }

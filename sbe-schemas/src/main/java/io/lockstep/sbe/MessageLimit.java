@@ -19,6 +19,8 @@ public final class MessageLimit
     public static final int MAX = 1_000_000;
     /** The limit that the launcher and the gateway set after a genesis, from the defaults of 0.8 on. */
     public static final int OF_NEW_EXCHANGE = 5_000;
+    /** A key's usage stops here. A lockout thus ends before a client's default reply timeout. */
+    public static final long MAX_USAGE_NS = 3_000_000_000L;
     /** The valid values, for error messages. */
     public static final String RANGE = MIN + " to " + MAX + ", 0 for no limit, or for one key -1";
 

@@ -23,7 +23,7 @@ import java.util.function.LongConsumer;
  */
 public final class MessageLimitEnforcer
 {
-    /** A client can miss the report that races with its logon. */
+    /** The sessions of a key learn from the reports what the others use. */
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final UnsafeBuffer buffer =
@@ -37,6 +37,7 @@ public final class MessageLimitEnforcer
     private final KeyActivities activities;
     private final LongConsumer sessionCloser;
     private long intervalStartNs;
+    private long enforcedRevision;
 
     /** A key that has sessions, or had some until recently. */
     private record Key(MessageBudget budget, Activity activity, List<ConnectedSession> sessions)
@@ -64,8 +65,10 @@ public final class MessageLimitEnforcer
         {
             if (null == keyOf(session))
             {
-                keys.add(new Key(limiter.budgets().of(principal.keyName()),
-                    activities.add(principal.keyName(), principal.soleAccountId()), new ArrayList<>()));
+                final Key key = new Key(limiter.budgets().of(principal.keyName()),
+                    activities.add(principal.keyName(), principal.soleAccountId()), new ArrayList<>());
+                key.activity().limit(limiter.limitOf(session, key.budget()));
+                keys.add(key);
             }
             keyOf(session).sessions().add(session);
         }
@@ -88,13 +91,23 @@ public final class MessageLimitEnforcer
         }
     }
 
-    /** Call it after each message. Until the next tick, a flood would add 100 ms of commands to the log. */
+    /** Call it after each message. Until the next tick, a client would send 100 ms of commands at its earlier rate. */
     public void onMessage(final ConnectedSession sender)
     {
-        final Key key = limiter.isSenderLockedOut() ? keyOf(sender) : null;
+        if (enforcedRevision != limiter.revision())
+        {
+            enforcedRevision = limiter.revision();
+            for (int i = 0; i < keys.size(); i++)
+            {
+                enforce(keys.get(i), false);
+            }
+        }
+        // A client can miss the report that races with its logon, and the last one of a leader that has failed.
+        final boolean isFirst = sender.principal().isMetered() && egress.isSending() && sender.markFirstMessage();
+        final Key key = isFirst || limiter.isSenderLockedOut() ? keyOf(sender) : null;
         if (null != key && !key.activity().isLockedOut())
         {
-            enforce(key, false);
+            enforce(key, isFirst);
         }
     }
 
@@ -138,7 +151,12 @@ public final class MessageLimitEnforcer
         }
 
         final int limit = limiter.limitOf(sessions.get(0), key.budget());
-        final boolean isReported = limit != key.activity().limit() || isReportDue && MessageLimit.UNLIMITED != limit;
+        final int earlierLimit = key.activity().limit();
+        if (MessageLimit.UNLIMITED != limit && (MessageLimit.UNLIMITED == earlierLimit || limit < earlierLimit))
+        {
+            key.budget().onLimitLowered(earlierLimit, sessions.size());
+        }
+        final boolean isReported = limit != earlierLimit || isReportDue && MessageLimit.UNLIMITED != limit;
         key.activity().limit(limit);
         report.usedNs(key.budget().usedNs()).messagesPerSecond(limit).sessionCount(sessions.size());
         for (int i = 0; i < sessions.size() && egress.isSending(); i++)

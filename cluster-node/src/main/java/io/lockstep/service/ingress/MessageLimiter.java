@@ -109,7 +109,7 @@ final class MessageLimiter
     {
         if (null != budget)
         {
-            budget.charge(1, limit, false);
+            budget.charge(1, 1, limit, false);
         }
     }
 
@@ -126,7 +126,7 @@ final class MessageLimiter
         }
         final int levelCount = decoder.levelCount();
         return budget.charge(
-            MessageLimit.messageCount(levelCount), limit, MessageLimit.isCancel(decoder.templateId(), levelCount));
+            1, MessageLimit.messageCount(levelCount), limit, MessageLimit.isCancel(decoder.templateId(), levelCount));
     }
 
     /**

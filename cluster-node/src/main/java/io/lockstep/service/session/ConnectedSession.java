@@ -20,6 +20,7 @@ public final class ConnectedSession
     private Packing packing;
     private BatchWriter replies;
     private boolean wasProofOffered;
+    private boolean hasSentToThisLeader;
 
     public ConnectedSession(final ClientSession clientSession, final Principal principal)
     {
@@ -65,6 +66,14 @@ public final class ConnectedSession
     {
         final boolean isFirst = !wasProofOffered;
         wasProofOffered = true;
+        return isFirst;
+    }
+
+    /** Returns true the first time. Only a leader calls it, so this differs between nodes. */
+    public boolean markFirstMessage()
+    {
+        final boolean isFirst = !hasSentToThisLeader;
+        hasSentToThisLeader = true;
         return isFirst;
     }
 
