@@ -98,6 +98,38 @@ class MessageLimitTest
     }
 
     @ParameterizedTest
+    @CsvSource({"malformed, 16384", "unknown, 16384", "padded, 16384", "batch, 16384", "unknown, 1023"})
+    void shouldCountALongMessageByItsBytes(final String kind, final int length)
+    {
+        setLimit("", 100);
+        service.buffer.setMemory(0, length, (byte)0);
+        query();
+        switch (kind)
+        {
+            case "unknown" -> service.header.templateId(9_999);
+            case "padded" -> service.header.blockLength(length - MessageHeaderDecoder.ENCODED_LENGTH);
+            case "batch" -> service.header.templateId(CommandBatchEncoder.TEMPLATE_ID);
+            default -> service.header.blockLength(1);
+        }
+        send(firm, length);
+
+        assertEquals(101 - length / 512, countAdmitted(firm, this::query));
+    }
+
+    @Test
+    void shouldAdmitTenLogonsASecondOfALimitedKeyAndKeepItsSessions()
+    {
+        assertEquals(ENDLESS, countLogons("free"));
+        setLimit("", 100);
+        assertEquals(128, countLogons("firm"));
+        assertEquals(128, countLogons("loop"));
+
+        LongStream.range(0, 10).forEach((i) -> tick(100));
+        assertEquals(10, countLogons("loop"));
+        assertEquals(Set.of(), closedIds);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"GATEWAY", "TRADER,CASHIER", "TRADER,ADMIN", "TRADER,BRIDGE"})
     void shouldNotLimitTheVenueItself(final String roles)
     {
@@ -385,6 +417,18 @@ class MessageLimitTest
         while (count < ENDLESS && BUSY != send(session, command.getAsInt()))
         {
             count++;
+        }
+        return count;
+    }
+
+    private int countLogons(final String id)
+    {
+        int count = 0;
+        for (; count < ENDLESS && !activities.isLockedOut(id); count++)
+        {
+            final ConnectedSession session = open(id, "1001");
+            enforcer.onClose(session);
+            service.sessions.close(session.id());
         }
         return count;
     }

@@ -353,7 +353,7 @@ public final class Principals
         }
         if (issued.activities().isLockedOut(principal.keyName()))
         {
-            return "it has just exceeded its message limit";
+            return "it has just exceeded its limit on messages or on logons";
         }
         final long maxSessions = maxSessionsById.getOrDefault(principal.id(), Long.MAX_VALUE);
         return principal.isIssued() ? issued.exceededLimit(principal.id()) :

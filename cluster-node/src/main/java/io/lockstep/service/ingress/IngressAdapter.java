@@ -106,6 +106,7 @@ public final class IngressAdapter
         {
             onCommand(session, logPosition, timestampNs, buffer, message, messageLength, Deduplicator.NO_HASH);
         }
+        limiter.endEntry(messageLength);
         replies.flush();
     }
 

@@ -79,7 +79,12 @@ public final class MessageLimitEnforcer
         onLoaded(session);
         if (session.principal().isMetered())
         {
-            enforce(keyOf(session), true);
+            final Key key = keyOf(session);
+            enforce(key, true);
+            if (MessageLimit.UNLIMITED != key.activity().limit())
+            {
+                key.activity().onLogon();
+            }
         }
     }
 
@@ -126,8 +131,10 @@ public final class MessageLimitEnforcer
             {
                 key.activity().onInterval(key.budget().takeMessageCount(), durationNs);
             }
+            key.activity().onTick();
             enforce(key, isDue);
-            if (key.sessions().isEmpty() && key.activity().isIdle() && 0 == key.budget().usedNs())
+            if (key.sessions().isEmpty() && key.activity().isIdle() && !key.activity().hasRecentLogons() &&
+                0 == key.budget().usedNs())
             {
                 keys.remove(i);
                 activities.remove(key.activity());

@@ -28,6 +28,9 @@ import java.util.function.LongPredicate;
  */
 final class MessageLimiter
 {
+    /** A trader's command is shorter than twice this, or has quote levels that count for more. */
+    private static final int BYTES_PER_MESSAGE = 512;
+
     private final RequestId requestId = new RequestId();
     private final Name keyName = new Name();
     private final CommandContext command;
@@ -41,6 +44,7 @@ final class MessageLimiter
     private MessageBudget budget;
     private int limit;
     private long revision;
+    private int chargedCount;
 
     MessageLimiter(
         final CommandContext command,
@@ -93,8 +97,19 @@ final class MessageLimiter
         budget = sender.principal().isMetered() ? budgets.of(sender.principal().keyName()) : null;
         if (null != budget)
         {
+            chargedCount = 0;
             budget.drain(timestampNs);
             limit = limitOf(sender, budget);
+        }
+    }
+
+    /** Charges an entry that is longer than its commands explain. One message can have megabytes. */
+    void endEntry(final int length)
+    {
+        if (null != budget && length / BYTES_PER_MESSAGE > chargedCount)
+        {
+            final int surplusCount = length / BYTES_PER_MESSAGE - chargedCount;
+            budget.charge(surplusCount, surplusCount, limit, false);
         }
     }
 
@@ -109,6 +124,7 @@ final class MessageLimiter
     {
         if (null != budget)
         {
+            chargedCount++;
             budget.charge(1, 1, limit, false);
         }
     }
@@ -125,8 +141,9 @@ final class MessageLimiter
             return true;
         }
         final int levelCount = decoder.levelCount();
-        return budget.charge(
-            1, MessageLimit.messageCount(levelCount), limit, MessageLimit.isCancel(decoder.templateId(), levelCount));
+        final int messageCount = MessageLimit.messageCount(levelCount);
+        chargedCount += messageCount;
+        return budget.charge(1, messageCount, limit, MessageLimit.isCancel(decoder.templateId(), levelCount));
     }
 
     /**

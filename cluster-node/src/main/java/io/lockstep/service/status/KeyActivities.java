@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -26,12 +27,15 @@ public final class KeyActivities
         /** With intervals of a second, the mean covers about ten. */
         private static final double SMOOTHING = 0.1;
         private static final double IDLE_PER_SECOND = 0.01;
+        /** More than a cluster has sessions, so all can log on at once. */
+        private static final int MAX_RECENT_LOGONS = 128;
 
         private final String keyName;
         private final long accountId;
         private volatile double messagesPerSecond;
         private volatile int limit;
         private volatile boolean isLockedOut;
+        private final AtomicInteger recentLogonCount = new AtomicInteger();
 
         private Activity(final String keyName, final long accountId)
         {
@@ -42,6 +46,23 @@ public final class KeyActivities
         public void onInterval(final long messageCount, final long durationNs)
         {
             messagesPerSecond = (1 - SMOOTHING) * messagesPerSecond + SMOOTHING * messageCount * 1e9 / durationNs;
+        }
+
+        /** A logon and its close are log entries, although the session may send no message. */
+        public void onLogon()
+        {
+            recentLogonCount.incrementAndGet();
+        }
+
+        /** Each tick allows one more logon. */
+        public void onTick()
+        {
+            recentLogonCount.set(Math.max(0, recentLogonCount.get() - 1));
+        }
+
+        public boolean hasRecentLogons()
+        {
+            return recentLogonCount.get() > 0;
         }
 
         public boolean isIdle()
@@ -82,10 +103,12 @@ public final class KeyActivities
         byKeyName.remove(activity.keyName);
     }
 
+    /** Whether the key must not log on, because it has sent too much or has logged on too often. */
     public boolean isLockedOut(final String keyName)
     {
         final Activity activity = byKeyName.get(keyName);
-        return null != activity && activity.isLockedOut;
+        return null != activity &&
+            (activity.isLockedOut || activity.recentLogonCount.get() >= Activity.MAX_RECENT_LOGONS);
     }
 
     /** The keys that send most, in descending order. Idle ones are omitted. */
