@@ -12,6 +12,7 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
 import java.lang.reflect.Field;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads the requests of clients before the consensus module does, on that module's thread. It filters their reply
@@ -36,8 +37,15 @@ public final class ClientRequestInterceptor
         this.admission = admission;
     }
 
-    /** Call it before the service container is launched, because the consensus module polls from then on. */
-    public static void install(final ConsensusModule consensusModule, final Admission admission)
+    /**
+     * Call it before the service container is launched, because the consensus module polls from then on.
+     *
+     * @param filter wraps the handler of admitted requests.
+     */
+    public static void install(
+        final ConsensusModule consensusModule,
+        final Admission admission,
+        final UnaryOperator<ControlledFragmentHandler> filter)
     {
         try
         {
@@ -45,7 +53,7 @@ public final class ClientRequestInterceptor
             final Object adapter = Reflection.read(agent, "ingressAdapter");
             final Field assembler = Reflection.field(adapter.getClass(), "udpFragmentAssembler");
             final ControlledFragmentHandler ingress = ((ControlledFragmentAssembler)assembler.get(adapter)).delegate();
-            final ClientRequestInterceptor interceptor = new ClientRequestInterceptor(ingress, admission);
+            final ClientRequestInterceptor interceptor = new ClientRequestInterceptor(filter.apply(ingress), admission);
             assembler.set(adapter, new ControlledFragmentAssembler(interceptor::onIngress));
 
             ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->

@@ -185,7 +185,8 @@ public final class ExchangeNode implements AutoCloseable
             context.electionStateCounter()::get, context.commitPositionCounter()::get, divergenceMonitor.quorum()));
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
         // Only the exchange's service publishes its position.
-        contexts.guardIngress(consensusModule, hasChain ? status::logPosition : () -> Long.MAX_VALUE);
+        contexts.guardIngress(
+            consensusModule, hasChain ? status::logPosition : () -> Long.MAX_VALUE, status.suspectSessions());
         container = contexts.launchContainer(service);
     }
 

@@ -37,9 +37,11 @@ import io.lockstep.node.security.ArchiveAuthorisation;
 import io.lockstep.node.security.ChallengeAuthenticator;
 import io.lockstep.node.security.ClusterAuthorisation;
 import io.lockstep.node.security.Principals;
+import io.lockstep.node.security.ProofFilter;
 import io.lockstep.node.storage.StorageContext;
 import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.snapshot.SnapshotFailedException;
+import io.lockstep.service.status.SuspectSessions;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
@@ -321,12 +323,13 @@ final class NodeContexts implements StorageContext
     }
 
     /** Call it before the service container is launched. */
-    void guardIngress(final ConsensusModule consensusModule, final LongSupplier appliedPosition)
+    void guardIngress(
+        final ConsensusModule consensusModule, final LongSupplier appliedPosition, final SuspectSessions suspects)
     {
         final IngressFlowController flow = new IngressFlowController(
             new LogPositionReader(consensusModule)::appendedPosition,
             consensusModule.context().commitPositionCounter()::getPlain, appliedPosition, System::nanoTime);
-        ClientRequestInterceptor.install(consensusModule, flow);
+        ClientRequestInterceptor.install(consensusModule, flow, (ingress) -> new ProofFilter(suspects, ingress));
         consensusTasks.runAfterEachCycle(flow);
         wakeups.pollWhile(flow::hasHeld);
     }

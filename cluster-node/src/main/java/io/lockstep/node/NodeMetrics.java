@@ -222,7 +222,7 @@ final class NodeMetrics
         }
     }
 
-    private static void addCounts(final Scrape scrape, final ServiceCounters counters)
+    private void addCounts(final Scrape scrape, final ServiceCounters counters)
     {
         scrape.add(ORDERS, counters.events(OrderAcceptedDecoder.TEMPLATE_ID) +
             counters.events(OrderReplacedDecoder.TEMPLATE_ID));
@@ -239,7 +239,8 @@ final class NodeMetrics
         }
         for (final ProofFailure failure : ProofFailure.values())
         {
-            scrape.add(PROOF_FAILURES, counters.proofFailures(failure), failure.name().toLowerCase(Locale.ROOT));
+            scrape.add(PROOF_FAILURES, counters.proofFailures(failure) + status.suspectSessions().droppedCount(failure),
+                failure.name().toLowerCase(Locale.ROOT));
         }
         scrape.add(SESSIONS_WITHOUT_PROOF, counters.stock(Stock.SESSIONS_WITHOUT_PROOF));
         LIMITS.forEach((stock, limit) ->

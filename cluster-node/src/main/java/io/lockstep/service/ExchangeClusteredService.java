@@ -123,6 +123,7 @@ public final class ExchangeClusteredService implements DeferringService
         lookahead = new LogPrefetcher(core.prefetcher());
         ingress = new IngressAdapter(
             command, core, events, reports, new ResultPublisher(command, events, egress), verdicts);
+        ingress.suspects(status.suspectSessions());
         messageLimits = new MessageLimitEnforcer(
             ingress, egress, status.issuedPrincipals().activities(), (id) -> cluster.closeClientSession(id));
     }
@@ -165,8 +166,10 @@ public final class ExchangeClusteredService implements DeferringService
         try
         {
             sessions.open(session);
-            revoker.onOpen(sessions.get(session.id()));
-            messageLimits.onOpen(sessions.get(session.id()));
+            final ConnectedSession opened = sessions.get(session.id());
+            revoker.onOpen(opened);
+            messageLimits.onOpen(opened);
+            status.suspectSessions().onOpen(opened.id(), opened.principal().keyName(), opened.principal().sessionKey());
             status.onCommand(cluster.logPosition());
         }
         catch (final Throwable ex)
@@ -187,6 +190,7 @@ public final class ExchangeClusteredService implements DeferringService
                 messageLimits.onClose(closed);
             }
             revoker.onClose(session.id());
+            status.suspectSessions().onClose(session.id());
             verdicts.proofCounters.remove(session.id());
             ingress.onDisconnect(session.id(), sessions.close(session.id()), cluster.logPosition(), timestamp);
             if (CloseReason.TIMEOUT == closeReason && egress.isSending())

@@ -1,7 +1,11 @@
 package io.lockstep.service;
 
 import com.sun.management.ThreadMXBean;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.cluster.service.ClientSession;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import io.lockstep.node.security.ProofFilter;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.RejectCode;
@@ -18,6 +22,7 @@ import io.lockstep.service.session.Role;
 import io.lockstep.service.snapshot.SnapshotLoader;
 import io.lockstep.service.snapshot.SnapshotTaker;
 import io.lockstep.service.status.ProofFailure;
+import io.lockstep.service.status.SuspectSessions;
 import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.VerdictStore;
 import io.lockstep.testing.TestClient;
@@ -33,6 +38,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -82,6 +88,23 @@ class ProofVerifierTest
         return node.send(from, message.length);
     }
 
+    /** Offers a message to the leader's filter. Returns whether it went on to the log. */
+    private boolean offer(final long sessionId, final byte[] message, final Action ofLog)
+    {
+        final UnsafeBuffer frame = new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH + message.length]);
+        new SessionMessageHeaderEncoder()
+            .wrapAndApplyHeader(frame, 0, new io.aeron.cluster.codecs.MessageHeaderEncoder())
+            .clusterSessionId(sessionId);
+        frame.putBytes(AeronCluster.SESSION_HEADER_LENGTH, message);
+        final boolean[] hasPassed = new boolean[1];
+        new ProofFilter(service.status.suspectSessions(), (buffer, offset, length, header) ->
+        {
+            hasPassed[0] = true;
+            return ofLog;
+        }).onFragment(frame, 0, frame.capacity(), null);
+        return hasPassed[0];
+    }
+
     private void assertApplied(final byte[] message)
     {
         final long eventSeq = service.events.eventSeq();
@@ -118,6 +141,40 @@ class ProofVerifierTest
         snapshot.stream().map(HexFormat.of()::parseHex)
             .forEach((record) -> loader.onFragment(new UnsafeBuffer(record), 0, record.length, null));
         return node;
+    }
+
+    @Test
+    void shouldKeepAFloodOfBadProofsOutOfTheLogAndLetTheRealClientThrough()
+    {
+        final SuspectSessions suspects = service.status.suspectSessions();
+        service.ingress.suspects(suspects);
+        final byte[] applied = sign(order("applied"));
+        assertApplied(applied);
+        final byte[] junk = new byte[1_024 - 64];
+        for (int i = 0; i <= 256; i++)
+        {
+            assertTrue(offer(1, junk, Action.CONTINUE));
+            assertDropped(service, session, junk, ProofFailure.MISSING);
+        }
+
+        final byte[] next = sign(order("next"));
+        final byte[] altered = next.clone();
+        altered[altered.length - 1]++;
+        assertFalse(offer(1, junk, Action.CONTINUE));
+        assertFalse(offer(1, altered, Action.CONTINUE));
+        assertFalse(offer(1, applied, Action.CONTINUE));
+        assertTrue(offer(1, next, Action.ABORT));
+        assertTrue(offer(1, next, Action.CONTINUE));
+        assertFalse(offer(1, next, Action.CONTINUE), "a replay before the service has seen the original");
+        assertEquals(List.of(1L, 1L, 2L), Arrays.stream(ProofFailure.values()).map(suspects::droppedCount).toList());
+
+        suspects.onOpen(2, "maker", session.principal().sessionKey());
+        suspects.onOpen(3, "other", session.principal().sessionKey());
+        assertFalse(offer(2, junk, Action.CONTINUE));
+        assertTrue(offer(3, junk, Action.CONTINUE));
+        suspects.onClose(1);
+        suspects.onClose(2);
+        assertTrue(suspects.isEmpty());
     }
 
     @Test

@@ -80,6 +80,7 @@ class ForgedCommandTest
         restart(follower, () -> cluster.stop(follower));
         forgeAndReplay("after a restart from a snapshot", afterSnapshot);
 
+        assertFloodStaysOutOfTheLog();
         depositAsCashier();
         assertEquals(sessionId, cashier.sessionId(), "the real session went on");
         assertSameOnAllNodes();
@@ -91,6 +92,20 @@ class ForgedCommandTest
         final long eventSeq = assertSameOnAllNodes();
         other.sendAs(cluster.connect(TestPrincipals.CASHIER).sessionId(), deposit());
         cluster.awaitEvent(eventSeq + 1);
+    }
+
+    private void assertFloodStaysOutOfTheLog()
+    {
+        final ServiceStatus leader = status(cluster.awaitReady());
+        final long startPosition = leader.logPosition();
+        final byte[] junk = new byte[1_024];
+        for (int i = 0; i < 10_000; i++)
+        {
+            cashier.sendAs(cashier.sessionId(), junk);
+        }
+        depositAsCashier();
+        final long loggedBytes = leader.logPosition() - startPosition;
+        assertTrue(loggedBytes < 5_000_000, loggedBytes + " bytes of log for a flood of 10 MB");
     }
 
     private byte[] deposit()

@@ -16,7 +16,9 @@ import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.session.Principal;
 import io.lockstep.service.status.ProofFailure;
+import io.lockstep.service.status.SuspectSessions;
 import io.lockstep.service.verdict.CommandBars;
+import io.lockstep.service.verdict.ProofCounters;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 
@@ -41,6 +43,8 @@ public final class IngressAdapter
     private final ResultPublisher replies;
     private final CommandBars bars;
     private final MessageLimiter limiter;
+    private final ProofCounters proofCounters;
+    private SuspectSessions suspects = new SuspectSessions();
     private boolean isAttributed;
     private int failedIndex;
 
@@ -61,6 +65,7 @@ public final class IngressAdapter
         final QuoteIngress quotes = new QuoteIngress(core, events, replies, messages.options());
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
         this.prefetcher = new BatchPrefetcher(core, verdicts);
+        this.proofCounters = verdicts.proofCounters;
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
         this.bars = verdicts.bars;
@@ -68,6 +73,12 @@ public final class IngressAdapter
         this.handlers = new CommandHandlers(command, decoder, core, events, replies, attribution, deduplicator,
             new BarHandler(command, core, events, replies, bars), limiter,
             new OrderIngress(decoder, messages, core, events, replies), quotes, reports.newQueryRouter());
+    }
+
+    /** Sets who learns of the messages that fail their proof. */
+    public void suspects(final SuspectSessions sessions)
+    {
+        suspects = sessions;
     }
 
     MessageLimiter limiter()
@@ -90,7 +101,7 @@ public final class IngressAdapter
         final ProofFailure failure = session.hasProof() ? proofs.verify(session, buffer, offset, length) : null;
         if (null != failure)
         {
-            events.countProofFailure(failure);
+            onProofFailure(session, failure, length);
             return;
         }
         limiter.beginEntry(session, timestampNs);
@@ -108,6 +119,14 @@ public final class IngressAdapter
         }
         limiter.endEntry(messageLength);
         replies.flush();
+    }
+
+    private void onProofFailure(final ConnectedSession session, final ProofFailure failure, final int length)
+    {
+        events.countProofFailure(failure);
+        final Principal sender = session.principal();
+        suspects.onFailure(
+            session.id(), sender.keyName(), sender.sessionKey(), proofCounters.get(session.id()), length);
     }
 
     /** The commands share the entry's log position and time. A malformed batch is rejected whole. */

@@ -30,6 +30,7 @@ public final class ServiceStatus
     private final ChainHashHistory chainMarks = new ChainHashHistory();
     private final ChainHashHistory tickMarks = new ChainHashHistory();
     private final IssuedPrincipals issuedPrincipals = new IssuedPrincipals();
+    private final SuspectSessions suspectSessions = new SuspectSessions();
     private final ServiceCounters counters = new ServiceCounters();
     private final AtomicLong newestSnapshotEventPosition = new AtomicLong();
     private volatile long siteEpoch;
@@ -332,5 +333,10 @@ public final class ServiceStatus
     public IssuedPrincipals issuedPrincipals()
     {
         return issuedPrincipals;
+    }
+
+    public SuspectSessions suspectSessions()
+    {
+        return suspectSessions;
     }
 }
