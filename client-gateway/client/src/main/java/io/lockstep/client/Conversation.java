@@ -548,7 +548,7 @@ final class Conversation implements ClusterTransport.Receiver
 
     private void remove(final int slot)
     {
-        messagePacer.onEnded(slot, pending.sendCount(slot));
+        messagePacer.onEnded(slot);
         pending.remove(slot);
     }
 
@@ -564,7 +564,8 @@ final class Conversation implements ClusterTransport.Receiver
     {
         int count = 0;
         for (int slot = pending.resendCursor();
-            PendingCommands.NULL_SLOT != slot && count < RESEND_BATCH && resend(slot, nowNs);
+            PendingCommands.NULL_SLOT != slot && count < RESEND_BATCH &&
+                messagePacer.admitsResendAfterConnect() && resend(slot, nowNs);
             slot = pending.resendCursor())
         {
             pending.advanceResendCursor();
@@ -585,7 +586,9 @@ final class Conversation implements ClusterTransport.Receiver
             {
                 if (nowNs - pending.resendAtNs(slot) >= 0)
                 {
-                    if (count == RESEND_BATCH || !resend(slot, nowNs))
+                    // The oldest is never held back, because unanswered commands do not drain.
+                    final boolean isPaced = slot != pending.head() && !messagePacer.admitsOverdueResend();
+                    if (count == RESEND_BATCH || isPaced || !resend(slot, nowNs))
                     {
                         break;
                     }
@@ -610,6 +613,7 @@ final class Conversation implements ClusterTransport.Receiver
             return false;
         }
         pending.onResent(slot, nowNs, resendIntervalNs);
+        messagePacer.onResent(slot);
         resendCount++;
         return true;
     }

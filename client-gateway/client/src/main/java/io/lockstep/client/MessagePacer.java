@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.client.MessageLimitReportDecoder;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,11 +17,15 @@ final class MessagePacer
     private static final long ORDERS_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RECOVERY_NS = TimeUnit.MILLISECONDS.toNanos(750);
     private static final long CANCELS_NS = TimeUnit.MILLISECONDS.toNanos(900);
+    /** Copies get their first verdict at any usage, so they only have to stay short of a full bucket. */
+    private static final long COPIES_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
     /** A leader repeats a limit every second, but does not report that there is none. */
     private static final long CONFIRMATION_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int[] messagesBySlot;
+    /** The copies of each command that the current leader has been sent in the current session. */
+    private final int[] copiesBySlot;
     private int messagesPerSecond;
     /** The usage of one message; 0 without a limit. */
     private long costNs;
@@ -33,6 +38,7 @@ final class MessagePacer
     MessagePacer(final int slotCount, final long nowNs)
     {
         messagesBySlot = new int[slotCount];
+        copiesBySlot = new int[slotCount];
         polledNs = nowNs;
     }
 
@@ -46,8 +52,11 @@ final class MessagePacer
         }
     }
 
+    /** What was sent before is lost or charged by now, and the next report has the usage. */
     void onConnected()
     {
+        Arrays.fill(copiesBySlot, 0);
+        inFlightMessages = 0;
         awaitsConfirmation = true;
         connectedNs = polledNs;
     }
@@ -87,6 +96,17 @@ final class MessagePacer
         return 0 == costNs || usedNs() < RECOVERY_NS;
     }
 
+    /** After a connect, a resend may be the first copy that arrives, so it must not be rejected for the limit. */
+    boolean admitsResendAfterConnect()
+    {
+        return 0 == costNs || usedNs() < CANCELS_NS;
+    }
+
+    boolean admitsOverdueResend()
+    {
+        return 0 == costNs || usedNs() < COPIES_NS;
+    }
+
     private long usedNs()
     {
         return answeredNs + inFlightMessages * costNs;
@@ -95,6 +115,13 @@ final class MessagePacer
     void onSent(final int slot, final int levelCount)
     {
         messagesBySlot[slot] = MessageLimit.messageCount(levelCount);
+        copiesBySlot[slot] = 0;
+        onResent(slot);
+    }
+
+    void onResent(final int slot)
+    {
+        copiesBySlot[slot]++;
         inFlightMessages += messagesBySlot[slot];
     }
 
@@ -104,10 +131,14 @@ final class MessagePacer
         answeredNs += costNs;
     }
 
-    /** Call it when a command is answered or given up. Each of its copies has counted. */
-    void onEnded(final int slot, final int sendCount)
+    /**
+     * Call it when a command is answered or given up. Each of its copies has counted. The exchange's usage has a
+     * ceiling, without which the commands of a higher limit would block the session for minutes.
+     */
+    void onEnded(final int slot)
     {
-        inFlightMessages -= messagesBySlot[slot];
-        answeredNs += costNs * messagesBySlot[slot] * sendCount;
+        final long messageCount = (long)messagesBySlot[slot] * copiesBySlot[slot];
+        inFlightMessages -= messageCount;
+        answeredNs = Math.min(MessageLimit.MAX_USAGE_NS, answeredNs + costNs * messageCount);
     }
 }
