@@ -1,6 +1,7 @@
 package io.lockstep.deploy.cluster;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.parts.GenesisSender;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.process.CommandFailure;
@@ -11,7 +12,11 @@ import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
 import io.lockstep.tools.BlockingClient;
 import io.lockstep.tools.Reply;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Sends the Genesis command to a cluster that has no event yet. Repeating the command with the same chain id has no
@@ -21,16 +26,46 @@ import java.util.Map;
 public final class SbeGenesis implements GenesisSender
 {
     private static final long GENESIS_EVENT_SEQ = 1;
+    private static final long FILL_LIMIT_EVENT_SEQ = 2;
+
+    /** The commands of a set-up. A repeated one is a duplicate, and has no event. */
+    interface Session extends AutoCloseable
+    {
+        Reply genesis(long chainId, int featureLevel);
+
+        Reply setFillLimit();
+
+        Reply setMessageLimit();
+
+        @Override
+        void close();
+    }
 
     @Override
     public String ensure(final Instance instance)
     {
         final NodeStatusClient nodes = new NodeStatusClient(instance);
-        final Defaults defaults = instance.defaults().release();
+        return ensure(instance.defaults(), instance.settings().chainId(), instance.dir(),
+            IntStream.range(0, instance.settings().ports().nodes().size()).mapToObj(nodes::of).toList(),
+            () -> new SbeSession(ClusterClients.connect(instance, "admin")));
+    }
+
+    /** @param nodes the status of each node. */
+    static String ensure(
+        final SetUpDefaults setUp,
+        final long chainId,
+        final Path dir,
+        final List<Map<String, Object>> nodes,
+        final Supplier<Session> sessions)
+    {
+        final Defaults defaults = setUp.release();
+        // Other exchanges with two events are complete. One that was given these defaults later has kept values.
+        final boolean mayLackMessageLimit =
+            defaults.has(ChangedDefault.MESSAGE_LIMIT) && !setUp.hasRun() && setUp.kept().isEmpty();
+        final long unfinishedEventSeq = mayLackMessageLimit ? FILL_LIMIT_EVENT_SEQ : GENESIS_EVENT_SEQ;
         int newestLevel = defaults.featureLevel(FeatureLevel.LATEST);
-        for (int i = 0; i < instance.settings().ports().nodes().size(); i++)
+        for (final Map<String, Object> node : nodes)
         {
-            final Map<String, Object> node = nodes.of(i);
             final long eventSeq = node.get("eventSeq") instanceof Number number ? number.longValue() : 0;
             if (eventSeq > 0 && node.get("featureLevel") instanceof Number level &&
                 level.intValue() < FeatureLevel.LATEST)
@@ -38,7 +73,7 @@ public final class SbeGenesis implements GenesisSender
                 return "feature level " + level + " kept; for level " + FeatureLevel.LATEST +
                     ", see admin feature-level --dry-run";
             }
-            if (eventSeq > GENESIS_EVENT_SEQ)
+            if (eventSeq > unfinishedEventSeq)
             {
                 return "";
             }
@@ -48,29 +83,52 @@ public final class SbeGenesis implements GenesisSender
                 newestLevel = Math.min(newestLevel, known.intValue());
             }
         }
-        final long chainId = instance.settings().chainId();
-        final int featureLevel = newestLevel;
-        try (BlockingClient client = ClusterClients.connect(instance, "admin"))
+        try (Session session = sessions.get())
         {
-            final Reply reply = client.send((exchange) -> exchange.genesis(chainId, featureLevel));
+            final Reply reply = session.genesis(chainId, newestLevel);
             if (!reply.applied())
             {
                 throw new CommandFailure("the cluster rejects chain id " + chainId + ": " + reply.code() +
-                    "; the data in " + instance.dir() + " belongs to another chain");
+                    "; the data in " + dir + " belongs to another chain");
             }
             // The reply is a duplicate if the first one was lost, or an earlier start was interrupted here.
-            if (GENESIS_EVENT_SEQ == reply.eventSeq() && defaults.has(ChangedDefault.FILL_LIMIT))
+            if (reply.eventSeq() <= unfinishedEventSeq && defaults.has(ChangedDefault.FILL_LIMIT))
             {
-                client.send((exchange) -> exchange.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE))
-                    .requireApplied("the limit on fills");
+                session.setFillLimit().requireApplied("the limit on fills");
             }
-            if (GENESIS_EVENT_SEQ == reply.eventSeq() && defaults.has(ChangedDefault.MESSAGE_LIMIT) &&
-                featureLevel >= MessageLimit.FEATURE_LEVEL)
+            if (reply.eventSeq() <= unfinishedEventSeq && defaults.has(ChangedDefault.MESSAGE_LIMIT) &&
+                newestLevel >= MessageLimit.FEATURE_LEVEL)
             {
-                client.send((exchange) -> exchange.setMessageLimit("", MessageLimit.OF_NEW_EXCHANGE))
-                    .requireApplied("the message limit");
+                session.setMessageLimit().requireApplied("the message limit");
             }
             return "chain " + chainId + (reply.duplicate() ? " already exists" : " created");
+        }
+    }
+
+    private record SbeSession(BlockingClient client) implements Session
+    {
+        @Override
+        public Reply genesis(final long chainId, final int featureLevel)
+        {
+            return client.send((exchange) -> exchange.genesis(chainId, featureLevel));
+        }
+
+        @Override
+        public Reply setFillLimit()
+        {
+            return client.send((exchange) -> exchange.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE));
+        }
+
+        @Override
+        public Reply setMessageLimit()
+        {
+            return client.send((exchange) -> exchange.setMessageLimit("", MessageLimit.OF_NEW_EXCHANGE));
+        }
+
+        @Override
+        public void close()
+        {
+            client.close();
         }
     }
 }
