@@ -3,6 +3,7 @@ package io.lockstep.gateway.api;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.api.OrderFilterChecker.Failure;
+import io.lockstep.gateway.cluster.AccountOrders;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterStatus;
@@ -96,7 +97,7 @@ public final class ClusterFacade
     /** As {@link #catchUp}, but only for the API keys, which do not wait for a lagging model. */
     public CompletableFuture<Void> catchUpKeys(final HttpCall call)
     {
-        return probe(call).thenCompose((ignore) -> readKeys(call, () -> null, ClusterFacade::keysAreBehind));
+        return probe(call).thenCompose((ignore) -> readKeys(call, () -> null, ClusterFacade::busy));
     }
 
     private CompletableFuture<Void> probe(final HttpCall call)
@@ -114,12 +115,6 @@ public final class ClusterFacade
     public <T> CompletableFuture<T> readKeys(final HttpCall call, final Supplier<T> query, final Supplier<T> fallback)
     {
         return port.readKeys(call.caller(), query, fallback, call.handOff());
-    }
-
-    /** The fallback of {@link #readKeys} before a command was applied. */
-    public static <T> T keysAreBehind()
-    {
-        throw modelIsBehind();
     }
 
     /** Sends a command that must be applied. Any other outcome fails the future with its error response. */
@@ -162,6 +157,10 @@ public final class ClusterFacade
         final HttpCall call, final ClusterCommand command, final Outcome outcome,
         final RejectCodeMapper.Request request)
     {
+        if (port.isLagging() && !RejectExplainer.needsModel(command, outcome.reject()))
+        {
+            return completedFuture(RejectExplainer.error(command, outcome, request, port.referenceData(), null));
+        }
         return readOrElse(
             call,
             (model) -> RejectExplainer.error(command, outcome, request, port.referenceData(), model),
@@ -174,10 +173,13 @@ public final class ClusterFacade
      */
     public <T> CompletableFuture<T> read(final HttpCall call, final Function<ReadModel, T> query)
     {
-        return readOrElse(call, query, () ->
-        {
-            throw modelIsBehind();
-        });
+        return readOrElse(call, query, ClusterFacade::busy);
+    }
+
+    /** The fallback of a read before a command was applied. */
+    public static <T> T busy()
+    {
+        throw modelIsBehind();
     }
 
     public static ApiException modelIsBehind()
@@ -199,6 +201,39 @@ public final class ClusterFacade
         final HttpCall call, final Function<ReadModel, T> query, final Supplier<T> fallback)
     {
         return port.read(call.caller(), (model) -> call.metered(() -> query.apply(model)), fallback, call.handOff());
+    }
+
+    /** As {@link #readOrElse}, for the caller's orders after a command. See {@link AsyncClusterClient#readOrders}. */
+    public <T> CompletableFuture<T> readOrders(
+        final HttpCall call, final Outcome outcome, final Function<AccountOrders, T> query, final Supplier<T> fallback)
+    {
+        return port.readOrders(call.caller(), call.accountId(), outcome.eventSeq(), query, fallback, call.handOff());
+    }
+
+    /**
+     * Asks the cluster for one of the caller's orders, but only while the model lags.
+     *
+     * @return the applied query, or null if the caller must read the model.
+     */
+    public CompletableFuture<Outcome> queryIfLagging(
+        final HttpCall call, final int instrumentId, final OrderIdentifier name)
+    {
+        if (!port.isLagging())
+        {
+            return completedFuture(null);
+        }
+        final ClusterCommand query = new ClusterCommand.QueryOrder(
+            call.accountId(), instrumentId, name.orderId(), name.hasBoth() ? null : name.clientOrderId());
+
+        // The request's recvWindow does not apply, because its command may have been applied already.
+        return port.submit(call.caller(), query, null, Long.MAX_VALUE, call.handOff())
+            .handle((outcome, error) -> null == outcome || null == outcome.order() ? null : outcome);
+    }
+
+    /** See {@link AsyncClusterClient#isLagging}. */
+    public boolean isLagging()
+    {
+        return port.isLagging();
     }
 
     /** As {@link #read}, for a reader without a result, such as one that passes rows to {@link HttpCall#render}. */

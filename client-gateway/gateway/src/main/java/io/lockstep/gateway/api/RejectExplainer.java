@@ -52,6 +52,16 @@ final class RejectExplainer
     {
     }
 
+    /** False only if the error of an order command is the same without the read model. */
+    static boolean needsModel(final ClusterCommand command, final RejectCode reject)
+    {
+        return !command.isOfOneOrder() && !command.isOfOrderList() || switch (reject)
+        {
+            case UNKNOWN_ORDER, BUSY, STALE_REQUEST, TOO_MANY_ORDERS_IN_10_SECONDS, TOO_MANY_ORDERS_IN_A_DAY -> false;
+            default -> !DETAILS.containsKey(reject);
+        };
+    }
+
     /**
      * The error response for a rejected command.
      *

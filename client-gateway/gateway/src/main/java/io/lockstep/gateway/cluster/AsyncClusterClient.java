@@ -71,6 +71,27 @@ public interface AsyncClusterClient
     }
 
     /**
+     * As {@link #read}, but for one account's orders as of an event or a later one. They are read ahead of a lagging
+     * model.
+     */
+    default <T> CompletableFuture<T> readOrders(
+        final Caller caller,
+        final long accountId,
+        final long eventSeq,
+        final Function<AccountOrders, T> query,
+        final Supplier<T> fallback,
+        final Executor handOff)
+    {
+        return read(caller, (model) -> query.apply(AccountOrders.of(model, accountId)), fallback, handOff);
+    }
+
+    /** Whether the model lags so much that a query to the cluster is faster than a {@link #read}. */
+    default boolean isLagging()
+    {
+        return false;
+    }
+
+    /**
      * Whether the model includes every command that this gateway has acknowledged. If so, a cached response is valid
      * without a {@link #read}, provided that the data it shows has not changed.
      */

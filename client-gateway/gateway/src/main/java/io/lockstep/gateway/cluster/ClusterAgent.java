@@ -42,6 +42,10 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
 {
     private static final int REQUEST_LIMIT = 64;
     private static final int LINK_POLL_LIMIT = 256;
+    /** Reading ahead gets this many batches for each of the model's, so that it gains on a thread that is saturated. */
+    private static final int PREFETCH_BATCHES = 16;
+    /** From this lag on, a query to the cluster is faster than the wait for the model. */
+    private static final long LAGGING_NS = TimeUnit.MILLISECONDS.toNanos(20);
     /** How long a cancel or a halt waits under back pressure. Its recvWindow usually expires first. */
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     /** How long any command waits for the check of a new leader, which usually takes a fraction of that. */
@@ -63,6 +67,8 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
      */
     private final LongHashSet blockedKeys = new LongHashSet();
     private final Histogram commandDurations = new Histogram();
+    /** Samples all replies, so it shows a lag sooner than the probes do. */
+    private final ConfirmationTracker recentReplies = new ConfirmationTracker();
     private final AdaptiveConcurrencyLimit concurrencyLimit;
     private final AdmissionControl admission;
     private final ReadScheduler reads;
@@ -74,6 +80,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private Supplier<String> whyKeysAreStale = () -> null;
     private long prefetchLagNs = Long.MAX_VALUE;
     private boolean isFarBehind;
+    private volatile boolean isLagging;
     private volatile Thread thread;
     private volatile boolean isConnected;
     private volatile boolean isClosed;
@@ -189,24 +196,52 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     @Override
     public int doWork()
     {
-        final long nowNs = clock.nanoTime();
+        long nowNs = clock.nanoTime();
         lastCycleNs = nowNs;
-        answers.onCycle(nowNs);
-        int work = pollLink();
-        onConnection(link.isConnected(), nowNs);
-        work += sendUnsent(nowNs);
-        work += takeRequests(nowNs);
+        int work = serveCommands(nowNs);
         work += feed.poll();
         feed.track(nowNs, answers.seenEventSeq(), answers.isProbed());
-        work += followKeys(nowNs);
+        for (int batch = 0; batch < PREFETCH_BATCHES; batch++)
+        {
+            final int read = followKeys(nowNs) + feed.orders().poll(nowNs, ModelUpdater.EVENT_LIMIT);
+            if (0 == read)
+            {
+                break;
+            }
+            nowNs = clock.nanoTime();
+            work += read + serveCommands(nowNs);
+        }
         work += answers.finishWaiting(feed.eventSeq(), nowNs, readTimeoutNs, isFarBehind);
-        work += reads.poll(nowNs, isFarBehind);
+        work += reads.poll(nowNs, trackLag(nowNs), isFarBehind);
         return work;
+    }
+
+    private int serveCommands(final long nowNs)
+    {
+        answers.onCycle(nowNs);
+        final int work = pollLink();
+        onConnection(link.isConnected(), nowNs);
+        return work + sendUnsent(nowNs) + takeRequests(nowNs);
+    }
+
+    private long trackLag(final long nowNs)
+    {
+        recentReplies.onRead(feed.eventSeq());
+        if (feed.eventSeq() < answers.seenEventSeq())
+        {
+            recentReplies.sample(nowNs, answers.seenEventSeq(), LAGGING_NS);
+        }
+        final long lagNs = recentReplies.lagNs(nowNs);
+        if (isLagging != lagNs > LAGGING_NS)
+        {
+            isLagging = lagNs > LAGGING_NS;
+        }
+        return lagNs;
     }
 
     private int followKeys(final long nowNs)
     {
-        if (!feed.hasCaughtUp() || null != feed.fault())
+        if (!hasModel())
         {
             feed.keys().close();
             isFarBehind = false;
@@ -338,9 +373,39 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         return admit(caller, new ModelQuery<>(query, fallback, Awaited.NOTHING, new CompletableFuture<>()), handOff);
     }
 
+    @Override
+    public <T> CompletableFuture<T> readOrders(
+        final Caller caller,
+        final long accountId,
+        final long eventSeq,
+        final Function<AccountOrders, T> query,
+        final Supplier<T> fallback,
+        final Executor handOff)
+    {
+        final ModelQuery<T> read = new ModelQuery<>(
+            (model) -> query.apply(feed.orders().ordersOf(accountId, eventSeq)), fallback, Awaited.ORDERS,
+            new CompletableFuture<>());
+        final PendingRequest request = PendingRequest.of(caller, read, clock.nanoTime());
+        request.accountId = accountId;
+        request.seenEventSeq = eventSeq;
+        admit(request, hasModel(), handOff);
+        return read.result();
+    }
+
+    private boolean hasModel()
+    {
+        return feed.hasCaughtUp() && null == feed.fault();
+    }
+
+    @Override
+    public boolean isLagging()
+    {
+        return isLagging;
+    }
+
     private <T> CompletableFuture<T> admit(final Caller caller, final ModelQuery<T> read, final Executor handOff)
     {
-        final boolean isReady = Awaited.NOTHING == read.awaited() || feed.hasCaughtUp() && null == feed.fault();
+        final boolean isReady = Awaited.NOTHING == read.awaited() || hasModel();
         admit(PendingRequest.of(caller, read, clock.nanoTime()), isReady, handOff);
         return read.result();
     }
@@ -348,7 +413,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     @Override
     public boolean isUpToDate()
     {
-        return !isClosed && feed.hasCaughtUp() && null == feed.fault() && feed.eventSeq() >= answers.seenEventSeq();
+        return !isClosed && hasModel() && feed.eventSeq() >= answers.seenEventSeq();
     }
 
     @Override

@@ -46,6 +46,16 @@ final class ConfirmationTracker
         return waiting.isEmpty() ? 0 : Math.max(1, nowNs - waiting.peekFirst().repliedNs());
     }
 
+    /** Adds a reply that the reader lacks, unless the last one that waits is more recent than the interval. */
+    void sample(final long nowNs, final long eventSeq, final long intervalNs)
+    {
+        final Reply last = waiting.peekLast();
+        if (null == last || eventSeq > last.eventSeq() && nowNs - last.repliedNs() >= intervalNs)
+        {
+            onReply(nowNs, nowNs, eventSeq);
+        }
+    }
+
     long ageNs(final long nowNs)
     {
         return isConfirmed ? nowNs - confirmedNs : KeyReplica.NEVER_CONFIRMED;

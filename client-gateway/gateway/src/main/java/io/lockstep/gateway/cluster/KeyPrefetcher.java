@@ -24,8 +24,6 @@ import java.util.function.BiConsumer;
 final class KeyPrefetcher implements EventHandler, AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(KeyPrefetcher.class);
-    /** Far more than the model gets in a duty cycle, so that the keys come first on a thread that is saturated. */
-    private static final int EVENT_LIMIT = 4_096;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final EventView view = new EventView();
@@ -104,7 +102,7 @@ final class KeyPrefetcher implements EventHandler, AutoCloseable
                     LOGGER.warn("the read model lags; reading API keys ahead from event {}", start.eventSeq());
                 }
             }
-            return null == tail ? 0 : tail.poll(EVENT_LIMIT);
+            return null == tail ? 0 : tail.poll(ModelUpdater.EVENT_LIMIT);
         }
         catch (final RuntimeException ex)
         {

@@ -14,7 +14,7 @@ record ModelQuery<T>(Function<ReadModel, T> query, Supplier<T> fallback, Awaited
     /** What must have caught up with the cluster's replies before the query runs. */
     enum Awaited
     {
-        NOTHING, KEYS, MODEL
+        NOTHING, KEYS, ORDERS, MODEL
     }
 
     void run(final ReadModel model)

@@ -19,11 +19,13 @@ import java.util.concurrent.TimeUnit;
 final class ModelUpdater implements EventHandler
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelUpdater.class);
-    private static final int EVENT_LIMIT = 256;
+    /** The events that are read at a time. Commands and replies wait for no more. */
+    static final int EVENT_LIMIT = 256;
     private static final long ESTIMATE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ReadModel model = new ReadModel();
     private final KeyPrefetcher keys = new KeyPrefetcher(this);
+    private final OrderPrefetcher orders = new OrderPrefetcher(this);
     private ModelObserver observer = ModelObserver.NONE;
     private EventRecorder recorder = EventRecorder.NONE;
     private volatile boolean isObserved;
@@ -120,6 +122,11 @@ final class ModelUpdater implements EventHandler
     KeyPrefetcher keys()
     {
         return keys;
+    }
+
+    OrderPrefetcher orders()
+    {
+        return orders;
     }
 
     /**
@@ -282,6 +289,7 @@ final class ModelUpdater implements EventHandler
     void close()
     {
         keys.close();
+        orders.close();
         feed.close();
     }
 

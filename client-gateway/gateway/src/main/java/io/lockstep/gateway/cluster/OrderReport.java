@@ -109,8 +109,20 @@ public record OrderReport(
             SelfTradePrevention.EXPIRE_TAKER : order.selfTradePrevention();
     }
 
+    /** Whether an order that the cluster has reported has the terms which reports lack. */
+    public static boolean hasTerms(final OrderInfo order)
+    {
+        return null != order.selfTradePrevention();
+    }
+
     /** Copies an order of the read model, which is confined to the agent's thread. */
     public static OrderReport of(final OrderInfo order)
+    {
+        return of(order, order);
+    }
+
+    /** Copies a reported order, with the terms of another copy, which may be of a later event. */
+    public static OrderReport of(final OrderInfo order, final OrderInfo terms)
     {
         return new OrderReport(
             order.orderId(),
@@ -120,9 +132,9 @@ public record OrderReport(
             order.price(),
             order.quantity(),
             order.quoteQuantity(),
-            order.stopPrice(),
-            order.displayQuantity(),
-            order.expireTimeNs(),
+            terms.stopPrice(),
+            terms.displayQuantity(),
+            terms.expireTimeNs(),
             order.cumQuantity(),
             order.cumQuoteAmount(),
             order.status(),
@@ -130,12 +142,12 @@ public record OrderReport(
             order.side(),
             order.orderType(),
             order.timeInForce(),
-            order.selfTradePrevention(),
+            terms.selfTradePrevention(),
             order.createTimeNs(),
-            order.workingTimeNs(),
+            terms.workingTimeNs(),
             order.updateTimeNs(),
-            order.orderListId(),
-            order.trailingDelta(),
-            order.extras());
+            terms.orderListId(),
+            terms.trailingDelta(),
+            terms.extras());
     }
 }

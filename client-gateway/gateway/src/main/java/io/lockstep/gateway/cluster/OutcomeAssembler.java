@@ -42,6 +42,7 @@ final class OutcomeAssembler implements ExchangeListener
     private final ConfirmationTracker keyConfirmations = new ConfirmationTracker();
     private final ConfirmationTracker modelConfirmations = new ConfirmationTracker();
     private final ReadModel model;
+    private final OrderTermsCache terms;
     private final BiConsumer<PendingRequest, Outcome> finisher;
     private final AcceptanceListener acceptances;
     private long probeCorrelationId = NO_PROBE;
@@ -65,6 +66,7 @@ final class OutcomeAssembler implements ExchangeListener
         final ReadModel model, final BiConsumer<PendingRequest, Outcome> finisher, final AcceptanceListener acceptances)
     {
         this.model = model;
+        this.terms = new OrderTermsCache(model);
         this.acceptances = acceptances;
         this.finisher = (request, outcome) ->
         {
@@ -230,7 +232,12 @@ final class OutcomeAssembler implements ExchangeListener
         {
             final boolean isNew = request.command instanceof ClusterCommand.NewOrder && !isStatus;
             final boolean isFirst = null == request.order;
-            request.order = OrderReport.of(report, placed, isNew ? null : model.order(report.orderId()));
+            request.order = null == placed ? terms.complete(report) :
+                OrderReport.of(report, placed, isNew ? null : model.order(report.orderId()));
+            if (null != placed && isFirst && !isStatus && placed.terms().quantity() == report.quantity())
+            {
+                terms.onPlaced(placed, request.order, report);
+            }
             if (isNew && isFirst && ExecType.NEW == report.execType() && OrderStatus.NEW == report.orderStatus())
             {
                 acceptances.onAcceptance(request.order, report.eventSeq(), report.accountSeq());

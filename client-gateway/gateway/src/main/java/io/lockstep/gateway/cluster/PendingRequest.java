@@ -17,8 +17,10 @@ final class PendingRequest
     final long expiresAtUs;
     final long submittedNs;
     final List<FillReport> fills = new ArrayList<>(2);
-    /** The highest known eventSeq when the command was sent, or when the read was dequeued. */
+    /** The highest known eventSeq when the command was sent, or the event that the read waits for. */
     long seenEventSeq;
+    /** The account whose orders are read. */
+    long accountId;
     /** The idempotency key. Null for a query, and if the cluster's feature level ignores keys. */
     RequestKey key;
     /** Null unless the cluster has reported the command as a copy of an earlier one. */

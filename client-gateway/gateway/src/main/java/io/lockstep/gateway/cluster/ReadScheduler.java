@@ -17,16 +17,21 @@ import java.util.concurrent.TimeUnit;
 final class ReadScheduler
 {
     private static final long READ_BUDGET_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long MAX_PREFETCH_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Reads that belong to an order or a cancel. They do not queue behind queries. */
     private final Deque<PendingRequest> commandReads = new ArrayDeque<>();
     private final Deque<PendingRequest> queryReads = new ArrayDeque<>();
     private final Deque<PendingRequest> keyReads = new ArrayDeque<>();
+    private final Deque<PendingRequest> orderReads = new ArrayDeque<>();
     private final Long2LongCounterMap queryCountsByClient = new Long2LongCounterMap(0);
     private final ModelUpdater feed;
     private final AdmissionControl admission;
     private final long readTimeoutNs;
     private final NanoClock clock;
+    /** The last event that was read ahead for the first of the order reads, and when. */
+    private long progressEventSeq;
+    private long progressNs;
 
     ReadScheduler(
         final ModelUpdater feed, final AdmissionControl admission, final long readTimeoutNs, final NanoClock clock)
@@ -35,6 +40,7 @@ final class ReadScheduler
         this.admission = admission;
         this.readTimeoutNs = readTimeoutNs;
         this.clock = clock;
+        this.progressNs = clock.nanoTime();
     }
 
     void add(final PendingRequest request, final long minEventSeq)
@@ -42,6 +48,11 @@ final class ReadScheduler
         if (Awaited.NOTHING == request.query.awaited())
         {
             run(request);
+            return;
+        }
+        if (Awaited.ORDERS == request.query.awaited())
+        {
+            orderReads.addLast(request);
             return;
         }
         request.seenEventSeq = minEventSeq;
@@ -65,15 +76,38 @@ final class ReadScheduler
         return queryCountsByClient.containsKey(clientId);
     }
 
-    /** @param isFarBehind whether the reads of commands fall back at once, so that no cancel waits in vain. */
-    int poll(final long nowNs, final boolean isFarBehind)
+    /**
+     * @param lagNs how far the model is behind at least.
+     * @param isFarBehind whether the reads of commands fall back at once, so that no cancel waits in vain.
+     */
+    int poll(final long nowNs, final long lagNs, final boolean isFarBehind)
     {
-        return runReads(keyReads, nowNs, readTimeoutNs) +
+        final int work = runReads(orderReads, nowNs, readTimeoutNs);
+        prefetchOrders(nowNs, lagNs);
+        return work + runReads(keyReads, nowNs, readTimeoutNs) +
             runReads(commandReads, nowNs, isFarBehind ? 0 : readTimeoutNs) + runReads(queryReads, nowNs, readTimeoutNs);
+    }
+
+    private void prefetchOrders(final long nowNs, final long lagNs)
+    {
+        final PendingRequest first = orderReads.peekFirst();
+        if (null == first ||
+            Math.max(lagNs, nowNs - first.submittedNs) < Math.min(MAX_PREFETCH_DELAY_NS, readTimeoutNs / 4))
+        {
+            return;
+        }
+        feed.orders().require(first.accountId, () -> orderReads.stream().mapToLong((read) -> read.accountId), nowNs);
+        final long eventSeq = feed.orders().eventSeq();
+        if (eventSeq != progressEventSeq && 0 != eventSeq && eventSeq <= first.seenEventSeq)
+        {
+            progressEventSeq = eventSeq;
+            progressNs = nowNs;
+        }
     }
 
     void timeOutAll()
     {
+        orderReads.forEach(this::timeOut);
         keyReads.forEach(this::timeOut);
         commandReads.forEach(this::timeOut);
         queryReads.forEach(this::timeOut);
@@ -91,6 +125,16 @@ final class ReadScheduler
         request.query.run(feed.model());
     }
 
+    private boolean isReadable(final PendingRequest request)
+    {
+        return switch (request.query.awaited())
+        {
+            case KEYS -> feed.keys().eventSeq() >= request.seenEventSeq;
+            case ORDERS -> null != feed.orders().ordersOf(request.accountId, request.seenEventSeq);
+            default -> feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
+        };
+    }
+
     private int runReads(final Deque<PendingRequest> reads, final long nowNs, final long timeoutNs)
     {
         if (reads.isEmpty())
@@ -103,9 +147,11 @@ final class ReadScheduler
         {
             final PendingRequest request = reads.peekFirst();
             // The stream may stall in the middle of a command during a fail-over. Reads must still time out.
-            final boolean isReadable = reads == keyReads ? feed.keys().eventSeq() >= request.seenEventSeq :
-                feed.model().isAtCommandBoundary() && feed.eventSeq() >= request.seenEventSeq;
-            if (!isReadable && null == feed.fault() && 0 != timeoutNs && nowNs - request.submittedNs < timeoutNs)
+            final boolean isReadable = isReadable(request);
+            // A long lag takes longer than the timeout to read ahead, so the timeout restarts while that advances.
+            final long waitedNs = Math.min(nowNs - request.submittedNs, reads == orderReads ?
+                nowNs - progressNs : Long.MAX_VALUE);
+            if (!isReadable && null == feed.fault() && 0 != timeoutNs && waitedNs < timeoutNs)
             {
                 break;
             }

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
@@ -200,10 +202,12 @@ abstract class AgentFixture
         long lastId;
         int probes;
         int waitingFragments;
+        int polls;
 
         @Override
         public int poll()
         {
+            polls++;
             final int polled = Math.min(10, waitingFragments);
             waitingFragments -= polled;
             return polled;
@@ -255,6 +259,13 @@ abstract class AgentFixture
         boolean isClosed;
         int failures;
         int limit = Integer.MAX_VALUE;
+        EventFeed secondTail;
+
+        @Override
+        public EventFeed openTail(final Checkpoint checkpoint, final EventHandler handler)
+        {
+            return secondTail;
+        }
 
         @Override
         public int poll(final int eventLimit)

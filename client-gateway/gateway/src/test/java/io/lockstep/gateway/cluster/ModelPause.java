@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 public final class ModelPause implements AutoCloseable
 {
     private volatile boolean isOver;
+    private volatile boolean hidesOrders;
 
     public ModelPause(final GatewayServer server)
     {
@@ -30,8 +31,20 @@ public final class ModelPause implements AutoCloseable
         final Object feed = field(updater, "feed");
         updater.attach((EventFeed)Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[]{EventFeed.class},
-            (proxy, method, args) -> !isOver && "poll".equals(method.getName()) ? 0 : method.invoke(feed, args)));
+            (proxy, method, args) -> switch (method.getName())
+            {
+                case "poll" -> isOver ? method.invoke(feed, args) : 0;
+                case "openTail" ->
+                    hidesOrders && !(args[1] instanceof KeyPrefetcher) ? null : method.invoke(feed, args);
+                default -> method.invoke(feed, args);
+            }));
         return feed;
+    }
+
+    /** Sets whether only the API keys can be read ahead of the model. */
+    public void hideOrders(final boolean areHidden)
+    {
+        hidesOrders = areHidden;
     }
 
     @Override

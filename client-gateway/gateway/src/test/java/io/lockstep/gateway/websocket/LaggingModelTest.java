@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,7 @@ import static io.lockstep.gateway.fix.FixExchange.ADMIN;
 import static io.lockstep.gateway.fix.FixExchange.ALICE;
 import static io.lockstep.gateway.fix.FixExchange.BOB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(120)
@@ -45,27 +47,38 @@ class LaggingModelTest
             FixClient fix = exchange.logOn(SessionKind.ORDER_ENTRY, FixProfile.PLAIN, ALICE);
             ApiClient socket = new ApiClient(exchange.gateway().port, ""))
         {
-            for (final String id : List.of("http", "socket", "fix", "rest"))
+            exchange.addAccount(1003);
+            final List<NewKey> keys = List.of(createKey(exchange, "1003"), createKey(exchange, "1003&dialect=BINANCE"));
+            final List<String> ofSingles = run(exchange, keys, "a", OrderScript::changeSingleOrders);
+            final List<String> ofLists = run(exchange, keys, "b", OrderScript::changeListsAndAll);
+            for (final String id : List.of("http", "socket", "legacy", "fix", "rest"))
             {
                 place(exchange, ALICE, id);
                 fix.next("8", "11=" + id, "150=0");
             }
             place(exchange, BOB, "bob");
+            exchange.ok(BOB, "GET", OPEN_ORDERS, SYMBOL);
             final ModelPause pause = exchange.gateway().pauseModel();
             try (pause)
             {
                 place(exchange, BOB, "unseen");
                 Await.until("the model lags", () -> lagMs(exchange) > MAX_AGE_MS);
 
+                pause.hideOrders(true);
+                assertIterableEquals(ofSingles, run(exchange, keys, "c", OrderScript::changeSingleOrders));
+                pause.hideOrders(false);
+                assertIterableEquals(ofLists, run(exchange, keys, "d", OrderScript::changeListsAndAll));
+
                 assertCancelled(exchange.ok(ALICE, "DELETE", ORDER, SYMBOL + "&origClientOrderId=http"));
                 assertCancelled(socket.askSigned(
                     "order.cancel", Map.of("symbol", "\"BTCUSDT\"", "origClientOrderId", "\"socket\""),
                     ALICE.forHttp()));
+                exchange.ok(ALICE, "POST", "/api/v1/order/cancel", "cid=legacy");
                 fix.send("F", "11=cancel|41=fix|55=BTCUSDT|54=1");
                 fix.send("q", "11=all|530=7");
                 fix.next("r", "11=all", "533=1");
-                final HttpResponse<String> all = exchange.signed(BOB, "DELETE", OPEN_ORDERS, SYMBOL);
-                assertTrue(all.body().contains("\"code\":-1007"), all.body());
+                final String all = exchange.ok(BOB, "DELETE", OPEN_ORDERS, SYMBOL);
+                assertTrue(all.contains("\"bob\"") && all.contains("\"unseen\""), all);
                 assertEquals("[]", exchange.ok(BOB, "DELETE", OPEN_ORDERS, SYMBOL), "the first one was applied");
                 final HttpResponse<String> again = exchange.signed(ALICE, "POST", ORDER, LIMIT_ORDER + "http");
                 assertTrue(again.body().contains("\"code\":-1001"), again.body());
@@ -75,7 +88,7 @@ class LaggingModelTest
             exchange.gateway().awaitReady();
             assertEquals("[]", exchange.ok(ALICE, "GET", OPEN_ORDERS, SYMBOL));
             assertEquals(401, exchange.signed(BOB, "GET", OPEN_ORDERS, SYMBOL).statusCode());
-            for (final String id : List.of("http", "socket", "fix", "rest"))
+            for (final String id : List.of("http", "socket", "legacy", "fix", "rest"))
             {
                 assertEquals("4", FixClient.get(fix.next(), 150), id);
             }
@@ -84,8 +97,7 @@ class LaggingModelTest
 
     private static void assertFollowsKeys(final FixExchange exchange)
     {
-        final String created = exchange.ok(ADMIN, "POST", KEYS, "accountId=1002&permissions=READ,TRADE");
-        final NewKey key = new NewKey(KeyGateway.field(created, "apiKey"), KeyGateway.field(created, "secret"));
+        final NewKey key = createKey(exchange, "1002");
         assertEquals("[]", KeyGateway.ok(exchange.gateway().signed("DELETE", OPEN_ORDERS, SYMBOL, key)));
 
         try (FixClient session = exchange.logOn(SessionKind.ORDER_ENTRY, FixProfile.PLAIN, BOB))
@@ -94,6 +106,23 @@ class LaggingModelTest
             assertEquals(401, exchange.signed(BOB, "DELETE", OPEN_ORDERS, SYMBOL).statusCode());
             Await.until("the revoked key's session ends", () -> !session.session().isLoggedOn());
         }
+    }
+
+    private static NewKey createKey(final FixExchange exchange, final String account)
+    {
+        final String created = exchange.ok(ADMIN, "POST", KEYS, "permissions=READ,TRADE&accountId=" + account);
+        return new NewKey(KeyGateway.field(created, "apiKey"), KeyGateway.field(created, "secret"));
+    }
+
+    private static List<String> run(
+        final FixExchange exchange,
+        final List<NewKey> keys,
+        final String name,
+        final Function<OrderScript, List<String>> script)
+    {
+        return keys.stream()
+            .flatMap((key) -> script.apply(new OrderScript(exchange, key, "run-" + name + keys.indexOf(key))).stream())
+            .toList();
     }
 
     private static void place(final FixExchange exchange, final FixKey key, final String id)

@@ -108,7 +108,7 @@ final class ClusterKeyChanger implements KeyChanger
             call.attributed(KeyCommands.put(name, action, key, seal(key), sealed.version()));
         return cluster.submit(call, command).thenCompose((outcome) ->
             RejectCode.API_KEY_CHANGED != outcome.reject() || MAX_ATTEMPTS == number ? completedFuture(outcome) :
-            cluster.readKeys(call, () -> number + 1, ClusterFacade::keysAreBehind)
+            cluster.readKeys(call, () -> number + 1, ClusterFacade::busy)
                 .thenCompose((next) -> attempt(call, digest, action, change, next)));
     }
 

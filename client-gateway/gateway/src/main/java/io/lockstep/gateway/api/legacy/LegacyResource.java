@@ -122,7 +122,9 @@ public final class LegacyResource
         }
         params.requireAllRead();
         final OrderIdentifier name = new OrderIdentifier(orderId, cid);
-        return cluster.read(call, (model) -> cancelTarget(call, model, chains.latest(call, model, name)))
+        return queryIfLagging(call, name)
+            .thenCompose((order) -> null != order ? CompletableFuture.completedFuture(cancelTarget(call, order, name)) :
+                cluster.read(call, (model) -> cancelTarget(call, model, chains.latest(call, model, name))))
             .thenCompose((target) -> null == target.violation() ?
                 chains.execute(call, name, target.command(), name.hasBoth()) :
                 preconditions.rejectUnlessApplied(call, target.command(), target.violation())
@@ -136,15 +138,36 @@ public final class LegacyResource
     {
     }
 
+    /** A lagging model suggests the market, and the cluster reports the order. Completes with null otherwise. */
+    private CompletableFuture<OrderInfo> queryIfLagging(final HttpCall call, final OrderIdentifier name)
+    {
+        if (!cluster.isLagging())
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        return cluster
+            .peek(call, (model) -> null == model.account(call.accountId()) ? null :
+                OrderView.snapshotOf(name.find(model.account(call.accountId()))))
+            .thenCompose((old) -> null == old ? CompletableFuture.completedFuture(null) :
+                cluster.queryIfLagging(call, old.instrumentId(), name))
+            .thenApply((queried) ->
+                null == queried || chains.isReplaced(call, name, queried.order()) ? null : queried.order());
+    }
+
+    private static CancelTarget cancelTarget(final HttpCall call, final OrderInfo order, final OrderIdentifier name)
+    {
+        return new CancelTarget(
+            new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null),
+            OrderPreconditions.violation(order, name, CancelRestriction.NONE).orElse(null));
+    }
+
     /** A legacy cancel names no symbol, so the order is looked up in the model. */
     private static CancelTarget cancelTarget(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {
         final OrderInfo order = name.find(call.accountIn(model));
         if (null != order)
         {
-            return new CancelTarget(
-                new CancelOrder(call.accountId(), order.instrumentId(), order.orderId(), null),
-                OrderPreconditions.violation(order, name, CancelRestriction.NONE).orElse(null));
+            return cancelTarget(call, order, name);
         }
         // Any instrument id will do: this command is sent only to fetch the result of an earlier copy of the request.
         return new CancelTarget(

@@ -15,12 +15,12 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
+import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
-import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.Permission;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
@@ -237,15 +237,16 @@ public final class CancelReplaceResource
     private CompletableFuture<Void> checkAndReplace(
         final HttpCall call, final Replacement wanted, final OrderIdentifier name)
     {
-        return cluster.read(call, (model) -> changesSide(call, model, wanted)).thenCompose((changesSide) ->
+        return oldOrder(call, wanted).thenCompose((old) ->
         {
-            if (changesSide)
+            // The cluster's replace command has no side field: the new order inherits the old order's side.
+            if (null != old && old.side() != wanted.order().terms().side())
             {
                 final ApiException error =
                     unsupported("side: a replacement is on the side of the order that it replaces");
 
                 return preconditions.rejectUnlessApplied(call, wanted.command(), error)
-                    .thenCompose((ignored) -> replace(call, wanted, name));
+                    .thenCompose((ignored) -> replace(call, wanted, name, old));
             }
 
             final int instrumentId = wanted.instrument().instrumentId();
@@ -253,22 +254,24 @@ public final class CancelReplaceResource
             return preconditions
                 .check(call, wanted.command(), instrumentId, wanted.cancel().target(), wanted.cancel().restriction())
                 .thenCompose((violation) -> violation.isEmpty() ?
-                    replace(call, wanted, name) :
+                    replace(call, wanted, name, old) :
                     completedFuture(violation.get()).thenAccept((error) -> failed(call, error, true)));
         });
     }
 
-    /** The cluster's replace command has no side field: the new order inherits the old order's side. */
-    private boolean changesSide(final HttpCall call, final ReadModel model, final Replacement wanted)
+    /** Completes with an order of the chain that is to be replaced, or with null. */
+    private CompletableFuture<OrderInfo> oldOrder(final HttpCall call, final Replacement wanted)
     {
-        final OrderInfo old = chains.find(call, model, wanted.old());
-        return null != old && old.side() != wanted.order().terms().side();
+        return cluster.queryIfLagging(call, wanted.instrument().instrumentId(), wanted.old())
+            .thenCompose((queried) -> null != queried ? completedFuture(queried.order()) :
+                cluster.read(call, (model) -> OrderView.snapshotOf(chains.find(call, model, wanted.old()))));
     }
 
-    private CompletableFuture<Void> replace(final HttpCall call, final Replacement wanted, final OrderIdentifier name)
+    private CompletableFuture<Void> replace(
+        final HttpCall call, final Replacement wanted, final OrderIdentifier name, final OrderInfo old)
     {
         return chains.submit(call, name, wanted.command(), wanted.cancel().isChecked()).thenCompose((last) ->
-            ClusterFacade.isRejected(last.outcome()) ? rejected(call, last) : replaced(call, wanted, last.outcome()));
+            ClusterFacade.isRejected(last.outcome()) ? rejected(call, last) : replaced(call, wanted, old, last));
     }
 
     private CompletableFuture<Void> rejected(final HttpCall call, final ChainFollower.Attempt attempt)
@@ -326,17 +329,45 @@ public final class CancelReplaceResource
         }
     }
 
-    /** The outcome describes the new order. The old one is read from the model, if that is available in time. */
-    private CompletableFuture<Void> replaced(final HttpCall call, final Replacement wanted, final Outcome outcome)
+    private CompletableFuture<Void> replaced(
+        final HttpCall call, final Replacement wanted, final OrderInfo before, final ChainFollower.Attempt attempt)
     {
-        if (call.tryReply(outcome))
+        if (call.tryReply(attempt.outcome()))
         {
             return completedFuture(null);
         }
-        final long orderId = outcome.order().orderId();
-        return fillLookup.withFills(call, wanted.detail(), outcome).thenCompose((placed) -> cluster
-            .readOrElse(call, (model) -> OrderView.snapshotOf(call.accountIn(model).replacedBy(orderId)), () -> null)
-            .thenAccept((old) -> call.render(placed.rows(), () -> call.reply(replaced(call, wanted, old, placed)))));
+        return fillLookup.withFills(call, wanted.detail(), attempt.outcome())
+            .thenCompose((placed) -> replacedOrder(call, wanted, before, attempt).thenAccept((old) ->
+                call.render(placed.rows(), () -> call.reply(replaced(call, wanted, old, placed)))));
+    }
+
+    /**
+     * The outcome has only the new order. Completes with the old one, or with null if it is not available in time.
+     *
+     * @param before the order that the ids named before the command, or null. If they still do, it is the old one.
+     */
+    private CompletableFuture<OrderInfo> replacedOrder(
+        final HttpCall call, final Replacement wanted, final OrderInfo before, final ChainFollower.Attempt attempt)
+    {
+        final Outcome outcome = attempt.outcome();
+        final boolean isDirect =
+            null != before && !outcome.isDuplicate() && wanted.old().orderId() == attempt.command().orderId();
+        final CompletableFuture<Outcome> query = isDirect ?
+            cluster.queryIfLagging(call, wanted.instrument().instrumentId(), wanted.old()) : completedFuture(null);
+
+        return query.thenCompose((queried) ->
+        {
+            final OrderInfo old = null == queried ? null : queried.order();
+            // A report has no trailing time.
+            if (null != old && before.orderId() == old.orderId() && OrderReport.hasTerms(old) &&
+                0 == old.trailingDelta())
+            {
+                return completedFuture(old);
+            }
+            return cluster.readOrders(
+                call, outcome, (orders) -> OrderView.snapshotOf(orders.replacedBy(outcome.order().orderId())),
+                () -> null);
+        });
     }
 
     private JsonWriter replaced(

@@ -9,10 +9,12 @@ import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
+import io.lockstep.gateway.cluster.AccountOrders;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.AmendOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.MassCancel;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.json.Decimals;
@@ -37,6 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
@@ -86,23 +89,39 @@ public final class OrderChangeResource
         final long quantity = OrderParams.quantity(params, "newQty", instrument);
         final String newClientOrderId = OrderParams.changeId(call, "newClientOrderId");
         params.requireAllRead();
-        if (!call.dialect().namesEveryChange() && (null == newClientOrderId || null != name.clientOrderId()))
-        {
-            return amend(call, instrument, name, quantity, newClientOrderId, name.clientOrderId());
-        }
         // The response includes the old client order id, and Binance's newQty includes the prevented quantity.
-        final CompletableFuture<OrderInfo> known =
-            cluster.read(call, (model) -> OrderView.snapshotOf(chains.find(call, model, name)));
+        final boolean needsOld =
+            call.dialect().namesEveryChange() || null != newClientOrderId && null == name.clientOrderId();
 
-        return known.thenCompose((old) ->
+        return cluster.queryIfLagging(call, instrument.instrumentId(), name).thenCompose((queried) ->
         {
-            final long prevented =
-                null != old && call.dialect().countsPreventedQuantity() ? old.extras().decrementedQuantity() : 0;
-            final String oldId = null == old || null != name.clientOrderId() ? name.clientOrderId() :
-                old.clientOrderId();
+            // The query also shows whether the gateway's copy of the terms is current.
+            final boolean isOutdated = null != queried && !OrderReport.hasTerms(queried.order());
+            final CompletableFuture<OrderInfo> known = needsOld ? oldOrder(call, name, queried) : completedFuture(null);
 
-            return amend(call, instrument, name, quantity - prevented, newClientOrderId, oldId);
+            return known.thenCompose((old) ->
+            {
+                final long prevented =
+                    null != old && call.dialect().countsPreventedQuantity() ? old.extras().decrementedQuantity() : 0;
+                final String oldId = null == old || null != name.clientOrderId() ? name.clientOrderId() :
+                    old.clientOrderId();
+
+                return amend(call, instrument, name, quantity - prevented, newClientOrderId, oldId, isOutdated);
+            });
         });
+    }
+
+    /** @param queried the cluster's report of the order that the ids name, or null. */
+    private CompletableFuture<OrderInfo> oldOrder(
+        final HttpCall call, final OrderIdentifier name, final Outcome queried)
+    {
+        if (null == queried || chains.isReplaced(call, name, queried.order()))
+        {
+            return cluster.read(call, (model) -> OrderView.snapshotOf(chains.find(call, model, name)));
+        }
+        return OrderReport.hasTerms(queried.order()) ? completedFuture(queried.order()) : cluster.readOrders(
+            call, queried, (orders) -> OrderView.snapshotOf(orders.order(queried.order().orderId())),
+            ClusterFacade::busy);
     }
 
     private CompletableFuture<Void> amend(
@@ -111,7 +130,8 @@ public final class OrderChangeResource
         final OrderIdentifier name,
         final long quantity,
         final String newClientOrderId,
-        final String oldClientOrderId)
+        final String oldClientOrderId,
+        final boolean hasOutdatedTerms)
     {
         final int instrumentId = instrument.instrumentId();
         return (name.hasBoth() ? chains.resolve(call, instrumentId, name) : completedFuture(Target.of(name)))
@@ -125,7 +145,28 @@ public final class OrderChangeResource
             })
             .thenApply((outcome) -> requireChange(call, outcome))
             .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) :
-                amended(call, outcome, instrument, quantity, oldClientOrderId).thenAccept(call::reply));
+                withTerms(call, outcome, hasOutdatedTerms)
+                    .thenCompose((whole) -> amended(call, whole, instrument, quantity, oldClientOrderId))
+                    .thenAccept(call::reply));
+    }
+
+    private CompletableFuture<Outcome> withTerms(final HttpCall call, final Outcome outcome, final boolean isOutdated)
+    {
+        if (!isOutdated && OrderReport.hasTerms(outcome.order()))
+        {
+            return completedFuture(outcome);
+        }
+        return cluster.readOrders(
+            call,
+            outcome,
+            (orders) ->
+            {
+                final OrderInfo known = orders.order(outcome.order().orderId());
+                return null == known ? outcome : Outcome.ofOrder(
+                    OrderReport.of(outcome.order(), known), List.of(), outcome.eventSeq(), outcome.clusterTimeNs(),
+                    outcome.isDuplicate());
+            },
+            () -> outcome);
     }
 
     private CompletableFuture<JsonWriter> amended(
@@ -135,12 +176,19 @@ public final class OrderChangeResource
         final long quantity,
         final String oldClientOrderId)
     {
-        return outcome.isDuplicate() || OrderInfo.NO_LIST != outcome.order().orderListId() ?
-            cluster.readOrElse(
+        if (outcome.isDuplicate())
+        {
+            return cluster.readOrElse(
                 call,
-                (model) -> amended(call, model, outcome, instrument, quantity, oldClientOrderId),
-                ClusterFacade::outcomeUnknown) :
-            completedFuture(OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId, null, executionIds));
+                (model) -> amendedBefore(call, model, outcome, instrument, quantity, oldClientOrderId),
+                ClusterFacade::outcomeUnknown);
+        }
+        final Function<OrderListView, JsonWriter> json =
+            (list) -> OrderJsonWriter.amended(call, outcome, instrument, oldClientOrderId, list, executionIds);
+        final long listId = outcome.order().orderListId();
+
+        return OrderInfo.NO_LIST == listId ? completedFuture(json.apply(null)) : cluster.readOrders(
+            call, outcome, (orders) -> json.apply(orders.list(listId)), ClusterFacade::outcomeUnknown);
     }
 
     private static Outcome requireChange(final HttpCall call, final Outcome outcome)
@@ -154,8 +202,8 @@ public final class OrderChangeResource
         return outcome;
     }
 
-    /** Adds the order's list. A duplicate is answered with the earlier amendment that gave the order this quantity. */
-    private JsonWriter amended(
+    /** A duplicate is answered with the earlier amendment that gave the order this quantity. */
+    private JsonWriter amendedBefore(
         final HttpCall call,
         final ReadModel model,
         final Outcome outcome,
@@ -166,7 +214,7 @@ public final class OrderChangeResource
         final OrderListView list = model.orderLists().find(call.accountId(), outcome.order().orderListId());
         for (final OrderAmendment first : model.amendments().of(outcome.order().orderId(), 0, Integer.MAX_VALUE))
         {
-            if (outcome.isDuplicate() && quantity == first.quantity())
+            if (quantity == first.quantity())
             {
                 final Outcome original =
                     Outcome.ofOrder(outcome.order(), List.of(), first.eventSeq(), first.timeNs(), true);
@@ -258,7 +306,7 @@ public final class OrderChangeResource
         final List<OrderInfo> orders = collector.orders(firstEventSeq(outcome), outcome.eventSeq());
         return orders.size() == outcome.affectedOrders() || collector.isFull() ?
             completedFuture(new CancelledOrders(outcome, orders, collector::list)) :
-            cluster.readOrElse(call, (model) -> cancelledBefore(call, model, outcome), ClusterFacade::outcomeUnknown);
+            cluster.readOrders(call, outcome, (all) -> cancelledIn(all, outcome), ClusterFacade::outcomeUnknown);
     }
 
     /** The event of the first cancellation. A mass cancel ends with one event per cancelled order. */
@@ -267,18 +315,16 @@ public final class OrderChangeResource
         return outcome.eventSeq() - outcome.affectedOrders() + 1;
     }
 
-    /** An earlier copy of the request cancelled the orders, so they must be read from the history. */
-    private static CancelledOrders cancelledBefore(final HttpCall call, final ReadModel model, final Outcome outcome)
+    /** The collector has missed the orders if the model lags, or if an earlier copy of the request cancelled them. */
+    private static CancelledOrders cancelledIn(final AccountOrders all, final Outcome outcome)
     {
-        final List<OrderInfo> orders =
-            call.accountIn(model).closedOrders(MASS_CANCELLED, firstEventSeq(outcome), outcome.eventSeq());
+        final List<OrderInfo> orders = all.closedOrders(MASS_CANCELLED, firstEventSeq(outcome), outcome.eventSeq());
         if (orders.size() != outcome.affectedOrders())
         {
             throw ApiErrors.outcomeUnknown();
         }
         final Map<Long, OrderListView> lists = new HashMap<>();
-        orders.forEach((order) -> lists.computeIfAbsent(
-            order.orderListId(), (listId) -> model.orderLists().find(call.accountId(), listId)));
+        orders.forEach((order) -> lists.computeIfAbsent(order.orderListId(), all::list));
         return new CancelledOrders(outcome, orders, lists::get);
     }
 

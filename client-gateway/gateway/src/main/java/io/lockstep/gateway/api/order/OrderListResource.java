@@ -8,6 +8,7 @@ import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.Router;
 import io.lockstep.gateway.api.SymbolResolver;
 import io.lockstep.gateway.api.TimeRange;
+import io.lockstep.gateway.cluster.AccountOrders;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrderList;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
@@ -17,7 +18,6 @@ import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.RejectCodeMapper;
 import io.lockstep.gateway.json.JsonWriter;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.gateway.security.Permission;
@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -159,19 +160,33 @@ public final class OrderListResource
         {
             return cancel(call, instrument, name.orderId(), name.clientOrderId(), cancelId);
         }
-        return cluster.withModel(call, (model) -> requireSameList(call, model, name))
-            .thenCompose((ignored) -> cancel(call, instrument, name.orderId(), null, cancelId));
+        return clientIdOf(call, instrument, name.orderId()).thenCompose((clientListId) ->
+        {
+            requireSameList(clientListId, name);
+            return cancel(call, instrument, name.orderId(), null, cancelId);
+        });
     }
 
-    private static void requireSameList(final HttpCall call, final ReadModel model, final OrderIdentifier name)
+    /** Completes with null for an unknown list. A list has the id of its first order. */
+    private CompletableFuture<String> clientIdOf(final HttpCall call, final Instrument instrument, final long listId)
     {
-        final OrderListView list = model.orderLists().find(call.accountId(), name.orderId());
-        if (null != list && !list.clientListId().equals(name.clientOrderId()))
+        final Function<OrderListView, String> clientId = (list) -> null == list ? null : list.clientListId();
+
+        return cluster.queryIfLagging(call, instrument.instrumentId(), new OrderIdentifier(listId, null))
+            .thenCompose((queried) -> null == queried ?
+                cluster.read(call, (model) -> clientId.apply(model.orderLists().find(call.accountId(), listId))) :
+                cluster.readOrders(
+                    call, queried, (orders) -> clientId.apply(orders.list(listId)), ClusterFacade::busy));
+    }
+
+    private static void requireSameList(final String clientListId, final OrderIdentifier name)
+    {
+        if (null != clientListId && !clientListId.equals(name.clientOrderId()))
         {
             throw RejectCodeMapper.errorOf(
                 RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.CANCEL,
                 "the ids name two lists: the client's id of list " + name.orderId() + " is " +
-                list.clientListId() + ", not " + name.clientOrderId());
+                clientListId + ", not " + name.clientOrderId());
         }
     }
 
@@ -194,23 +209,23 @@ public final class OrderListResource
                         RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
                         "list " + (null == clientListId ? orderListId : clientListId) + " was cancelled before");
                 }
-                return call.tryReply(outcome) ? completedFuture(null) : cluster.readOrElse(
+                return call.tryReply(outcome) ? completedFuture(null) : cluster.readOrders(
                     call,
-                    (model) -> cancelled(call, model, outcome, instrument, cancelId),
+                    outcome,
+                    (orders) -> cancelled(call, orders, outcome, instrument, cancelId),
                     ClusterFacade::outcomeUnknown).thenAccept(call::reply);
             });
     }
 
     private static JsonWriter cancelled(
         final HttpCall call,
-        final ReadModel model,
+        final AccountOrders orders,
         final Outcome outcome,
         final Instrument instrument,
         final String cancelId)
     {
-        final OrderInfo first = call.accountIn(model).order(outcome.order().orderId());
-        final OrderListView list = null == first ? null :
-            model.orderLists().find(call.accountId(), first.orderListId());
+        final OrderInfo first = orders.order(outcome.order().orderId());
+        final OrderListView list = null == first ? null : orders.list(first.orderListId());
         if (null == list)
         {
             throw ApiErrors.outcomeUnknown();

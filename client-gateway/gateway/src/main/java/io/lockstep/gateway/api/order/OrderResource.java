@@ -16,6 +16,7 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
+import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.RejectCodeMapper;
@@ -239,7 +240,7 @@ public final class OrderResource
                     .thenCompose((ignored) -> chains.execute(call, wanted.name(), command, wanted.isChecked()));
             })
             .thenApply((outcome) -> requireNotCancelledBefore(call, wanted.name(), outcome))
-            .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) : withTerms(call, outcome.order())
+            .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) : withTerms(call, outcome)
                 .thenCompose((order) -> cancelled(call, wanted, outcome, order))
                 .thenAccept(call::reply));
     }
@@ -267,11 +268,12 @@ public final class OrderResource
             OrderJsonWriter.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
             return completedFuture(json);
         }
-        return cluster.readOrElse(
+        return cluster.readOrders(
             call,
-            (model) ->
+            outcome,
+            (orders) ->
             {
-                final OrderListView list = model.orderLists().find(call.accountId(), order.orderListId());
+                final OrderListView list = orders.list(order.orderListId());
                 if (null == list)
                 {
                     throw ApiErrors.outcomeUnknown();
@@ -283,18 +285,20 @@ public final class OrderResource
             ClusterFacade::outcomeUnknown);
     }
 
-    /** The report of an order cancelled right after its placement may lack terms, which the model supplies. */
-    private CompletableFuture<OrderInfo> withTerms(final HttpCall call, final OrderInfo order)
+    /** The report lacks terms if the gateway had no current copy of the order. The events then supply them. */
+    private CompletableFuture<OrderInfo> withTerms(final HttpCall call, final Outcome outcome)
     {
-        if (null != order.selfTradePrevention())
+        final OrderInfo order = outcome.order();
+        if (OrderReport.hasTerms(order))
         {
             return completedFuture(order);
         }
-        return cluster.readOrElse(
+        return cluster.readOrders(
             call,
-            (model) ->
+            outcome,
+            (orders) ->
             {
-                final OrderInfo known = call.accountIn(model).order(order.orderId());
+                final OrderInfo known = orders.order(order.orderId());
                 return null == known ? order : OrderView.snapshotOf(known);
             },
             () -> order);

@@ -1,0 +1,118 @@
+package io.lockstep.gateway.cluster;
+
+import org.agrona.CloseHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/**
+ * Reads the events ahead of a lagging model, for the accounts whose responses need them. That costs a fraction of
+ * applying them. One tail serves all accounts that wait when it starts, and a further account waits for the next one.
+ * Confined to the agent's thread.
+ */
+final class OrderPrefetcher implements AutoCloseable
+{
+    private static final Logger LOGGER = LoggerFactory.getLogger(OrderPrefetcher.class);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A client's requests come in series, and a new tail would have to read the whole lag again. */
+    private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final ModelUpdater updater;
+    private EventFeed tail;
+    private AccountsProjection projection;
+    private boolean hasFailed;
+    private long failedNs;
+    private long usedNs;
+
+    OrderPrefetcher(final ModelUpdater updater)
+    {
+        this.updater = updater;
+    }
+
+    /** The account's orders as of the event or a later one; null if neither the model nor the tail has got there. */
+    AccountOrders ordersOf(final long accountId, final long eventSeq)
+    {
+        if (updater.model().isAtCommandBoundary() && updater.eventSeq() >= eventSeq)
+        {
+            return AccountOrders.of(updater.model(), accountId);
+        }
+        return null == tail ? null : projection.ordersOf(accountId, eventSeq);
+    }
+
+    /** The last event that the tail has read, or 0. */
+    long eventSeq()
+    {
+        return null == tail ? 0 : projection.eventSeq();
+    }
+
+    /**
+     * Keeps or starts a tail that serves the account.
+     *
+     * @param waiting supplies all accounts that wait, with this one first.
+     */
+    void require(final long accountId, final Supplier<LongStream> waiting, final long nowNs)
+    {
+        usedNs = nowNs;
+        if (null != tail && projection.has(accountId) || !updater.model().isAtCommandBoundary() ||
+            hasFailed && nowNs - failedNs < RETRY_NS)
+        {
+            return;
+        }
+        close();
+        try
+        {
+            projection = new AccountsProjection(updater.model());
+            waiting.get().forEach(projection::add);
+            tail = projection.has(accountId) ? updater.openTail(updater.checkpoint(), projection) : null;
+        }
+        catch (final RuntimeException ex)
+        {
+            warn(ex);
+        }
+        if (null == tail)
+        {
+            fail(nowNs);
+        }
+    }
+
+    int poll(final long nowNs, final int eventLimit)
+    {
+        if (null != tail && (nowNs - usedNs > LINGER_NS || null != updater.fault()))
+        {
+            close();
+        }
+        try
+        {
+            return null == tail ? 0 : tail.poll(eventLimit);
+        }
+        catch (final RuntimeException ex)
+        {
+            warn(ex);
+            fail(nowNs);
+            return 1;
+        }
+    }
+
+    private static void warn(final RuntimeException cause)
+    {
+        LOGGER.warn("cannot read orders ahead of the read model: {}", cause.toString());
+    }
+
+    private void fail(final long nowNs)
+    {
+        hasFailed = true;
+        failedNs = nowNs;
+        close();
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.quietClose(tail);
+        tail = null;
+        projection = null;
+    }
+}

@@ -1,0 +1,133 @@
+package io.lockstep.gateway.websocket;
+
+import io.lockstep.gateway.fix.FixExchange;
+import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Requests of one key, whose responses are equal in each run, apart from ids and times. It leaves no open order. */
+final class OrderScript
+{
+    private static final String ORDER = "/api/v3/order";
+    private static final String BID = "side=BUY&type=LIMIT&timeInForce=GTC&quantity=5&price=";
+    private static final String STOP = "side=SELL&type=STOP_LOSS_LIMIT&timeInForce=GTC&quantity=2&price=70&";
+    private static final String OCO = "side=SELL&quantity=2&aboveType=LIMIT_MAKER&abovePrice=200" +
+        "&belowType=STOP_LOSS&belowStopPrice=50&listClientOrderId=#list&aboveClientOrderId=#above" +
+        "&belowClientOrderId=#below";
+    private static final long EXPIRY_MS = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(1);
+
+    private final List<String> responses = new ArrayList<>();
+    private final FixExchange exchange;
+    private final NewKey key;
+    private final String runId;
+    private int round;
+
+    /** @param runId starts each client id, in place of the character #. */
+    OrderScript(final FixExchange exchange, final NewKey key, final String runId)
+    {
+        this.exchange = exchange;
+        this.key = key;
+        this.runId = runId;
+    }
+
+    /** The requests for which the cluster's replies suffice. */
+    List<String> changeSingleOrders()
+    {
+        place(BID + "95&icebergQty=2&strategyId=7&selfTradePreventionMode=EXPIRE_BOTH", "iceberg");
+        fillOne();
+        amend("iceberg", "4&newClientOrderId=#less");
+        amend("less", "3&newClientOrderId=#least");
+        cancel("least");
+
+        place(BID.replace("GTC", "GTD") + "95&goodTillDate=" + EXPIRY_MS, "dated");
+        cancel("dated");
+        place(STOP + "stopPrice=80", "stop");
+        amend("stop", "1&newClientOrderId=#smaller");
+        cancel("smaller");
+
+        place(BID + "95&selfTradePreventionMode=NONE&strategyId=8", "old");
+        fillOne();
+        replace("old", "new&selfTradePreventionMode=EXPIRE_BOTH");
+        replace("new", "newer&strategyId=9");
+        cancel("newer");
+        return endRound();
+    }
+
+    /** The requests whose responses have facts that only the events carry. */
+    List<String> changeListsAndAll()
+    {
+        placeList();
+        amend("above", "1&newClientOrderId=#higher");
+        ask("DELETE", "/api/v3/orderList", "listClientOrderId=#list&newClientOrderId=#cancel");
+        round++;
+        placeList();
+        cancel("below");
+
+        place(BID + "95", "decremented");
+        send("POST", ORDER, "side=SELL&type=LIMIT&timeInForce=IOC&quantity=1&price=95" +
+            "&selfTradePreventionMode=DECREMENT&newOrderRespType=ACK");
+        amend("decremented", "3&newClientOrderId=#rest");
+        cancel("rest");
+
+        round++;
+        placeList();
+        place(STOP + "trailingDelta=100", "trailing");
+        place(BID + "95", "filled");
+        fillOne();
+        ask("DELETE", "/api/v3/openOrders", "");
+        return endRound();
+    }
+
+    private List<String> endRound()
+    {
+        final List<String> ofRound = List.copyOf(responses);
+        responses.clear();
+        round++;
+        return ofRound;
+    }
+
+    private void place(final String terms, final String id)
+    {
+        ask("POST", ORDER, terms + "&newClientOrderId=#" + id);
+    }
+
+    private void placeList()
+    {
+        send("POST", "/api/v3/orderList/oco", OCO);
+    }
+
+    private void fillOne()
+    {
+        exchange.ok(FixExchange.BOB, "POST", ORDER, "symbol=BTCUSDT&side=SELL&type=MARKET&quantity=1");
+    }
+
+    private void amend(final String id, final String quantity)
+    {
+        ask("PUT", ORDER + "/amend/keepPriority", "origClientOrderId=#" + id + "&newQty=" + quantity);
+    }
+
+    private void replace(final String oldId, final String newId)
+    {
+        ask("POST", ORDER + "/cancelReplace", BID + "94&cancelReplaceMode=STOP_ON_FAILURE" +
+            "&cancelNewClientOrderId=#cancel&cancelOrigClientOrderId=#" + oldId + "&newClientOrderId=#" + newId);
+    }
+
+    private void cancel(final String id)
+    {
+        ask("DELETE", ORDER, "newClientOrderId=#cancel&origClientOrderId=#" + id);
+    }
+
+    private void ask(final String method, final String path, final String query)
+    {
+        responses.add(send(method, path, query).replace(runId, "")
+            .replaceAll("((?<!strategy)Id|Time)\":\\d+", "$1\":N"));
+    }
+
+    private String send(final String method, final String path, final String query)
+    {
+        final String params = (query.isEmpty() ? "" : query.replace("#", runId + round) + '&') + "symbol=BTCUSDT";
+        return KeyGateway.ok(exchange.gateway().signed(method, path, params, key));
+    }
+}
