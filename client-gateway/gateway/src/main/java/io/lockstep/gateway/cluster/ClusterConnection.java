@@ -98,7 +98,7 @@ public final class ClusterConnection implements AutoCloseable
                     .checkpoint(checkpoint)
                     .handler(handler)
                     .leaderPresent(session::isConnected)
-                    .preferredNode(agent::leaderId))));
+                    .preferredNode(agent::leaderId)), null != settings.eventArchive()));
             agent.attach(new ExchangeClientLink(client, guard), events);
             final IdleStrategy waking = wakeups.newAgent((streamId) -> true).timeoutNs(agent::idleTimeoutNs);
             runner = new AgentRunner(
@@ -162,7 +162,7 @@ public final class ClusterConnection implements AutoCloseable
     {
     }
 
-    private record EventTailFeed(EventTail tail) implements EventFeed
+    private record EventTailFeed(EventTail tail, boolean hasEventArchive) implements EventFeed
     {
         @Override
         public int poll(final int eventLimit)

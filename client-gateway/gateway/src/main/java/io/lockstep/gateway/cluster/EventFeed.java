@@ -23,6 +23,12 @@ interface EventFeed extends AutoCloseable
         return null;
     }
 
+    /** Whether a halt may end, because the event archive may be mounted or repaired. */
+    default boolean hasEventArchive()
+    {
+        return false;
+    }
+
     /** Called between commands, while the model is up to date. */
     default int onCycle(final long nowNs)
     {

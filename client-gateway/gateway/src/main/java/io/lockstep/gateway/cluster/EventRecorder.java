@@ -41,9 +41,9 @@ public interface EventRecorder extends ModelObserver
     }
 
     /**
-     * Blocks until all that has been recorded is durable, or lost. Callable from any thread.
+     * Blocks until all that has been recorded is durable. Callable from any thread.
      *
-     * @return false if the disk has not answered in time.
+     * @return false if the disk has failed, or has not answered in time.
      */
     default boolean sync()
     {

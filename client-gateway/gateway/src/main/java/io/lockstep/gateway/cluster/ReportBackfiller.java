@@ -2,7 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
-import org.agrona.CloseHelper;
+import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +21,7 @@ final class ReportBackfiller implements AutoCloseable
     private final ModelUpdater gateway;
     private final ModelUpdater follower = new ModelUpdater();
     private final EventRecorder recorder;
-    private final BiFunction<Checkpoint, EventHandler, EventFeed> tails;
-    private EventFeed tail;
+    private final EventFeed tail;
     private boolean hasFailed;
 
     /** Call it between commands. */
@@ -33,11 +32,11 @@ final class ReportBackfiller implements AutoCloseable
     {
         this.gateway = gateway;
         this.recorder = recorder;
-        this.tails = tails;
         LOGGER.warn("reports.dir is slow; the reports after event {} will be backfilled", gateway.model().eventSeq());
         gateway.record(EventRecorder.NONE);
         follower.begin(gateway.model().forkOrders(), gateway.checkpoint());
         follower.record(recorder);
+        tail = new RetryingEventFeed(tails, follower.checkpoint(), follower, SystemNanoClock.INSTANCE);
     }
 
     /** The events that the model has and the recorder lacks. */
@@ -54,10 +53,6 @@ final class ReportBackfiller implements AutoCloseable
         }
         try
         {
-            if (null == tail)
-            {
-                tail = tails.apply(follower.checkpoint(), follower);
-            }
             return tail.poll((int)Math.min(lag(), (long)EVENTS_PER_MODEL_EVENT * eventLimit));
         }
         catch (final RuntimeException ex)
@@ -68,7 +63,7 @@ final class ReportBackfiller implements AutoCloseable
         }
     }
 
-    /** Whether the recorder is to follow the gateway's model again. After a failure, its journal then starts anew. */
+    /** Whether the recorder is to follow the gateway's model again. After a lasting failure, its journal starts anew. */
     boolean isDone()
     {
         return hasFailed || 0 == lag() && gateway.model().isAtCommandBoundary() && !recorder.isFull();
@@ -78,6 +73,6 @@ final class ReportBackfiller implements AutoCloseable
     public void close()
     {
         gateway.model().endFork();
-        CloseHelper.quietClose(tail);
+        tail.close();
     }
 }

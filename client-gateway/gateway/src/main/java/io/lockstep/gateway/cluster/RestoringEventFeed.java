@@ -6,6 +6,7 @@ import io.lockstep.client.TailHaltedException;
 import io.lockstep.gateway.model.ReadModel;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,12 +122,14 @@ final class RestoringEventFeed implements EventFeed, EventHandler
             older.begin(past.model(), past.checkpoint());
             older.record(isRecordingOlder ? recorder : EventRecorder.NONE);
             final ModelUpdater reader = older;
-            final EventFeed olderEvents = tails.apply(
-                past.checkpoint(), (buffer, offset, length, eventSeq, endPosition, chainHash) ->
-                {
-                    past.check(eventSeq, chainHash);
-                    reader.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
-                });
+            final EventHandler handler = (buffer, offset, length, eventSeq, endPosition, chainHash) ->
+            {
+                past.check(eventSeq, chainHash);
+                reader.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
+            };
+            final EventFeed olderEvents = isRecordingOlder ?
+                new RetryingEventFeed(tails, past.checkpoint(), handler, SystemNanoClock.INSTANCE) :
+                tails.apply(past.checkpoint(), handler);
             history = new HistoryBackfiller(
                 older.model(), olderEvents, feed::eventSeq, (bytes) -> loader.fitsHeap(bytes + feed.heapBytes()),
                 isRecordingOlder ? recorder : EventRecorder.NONE);

@@ -198,7 +198,8 @@ final class ReportJournal implements AutoCloseable
         final Head head = headOf(accountId);
         if (0 != head.accountSeq && head.accountSeq + 1 != accountSeq)
         {
-            throw new IOException("account " + accountId + " has report " + accountSeq + " after " + head.accountSeq);
+            throw new IllegalStateException(
+                "account " + accountId + " has report " + accountSeq + " after " + head.accountSeq);
         }
         begin(REPORT).value(accountId);
         record.value(accountSeq);

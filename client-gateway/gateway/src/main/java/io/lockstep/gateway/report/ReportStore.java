@@ -3,7 +3,6 @@ package io.lockstep.gateway.report;
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.util.Threads;
-import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
@@ -11,10 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +29,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs the {@link ReportJournal} on a thread of its own: it appends what the {@link ReportRecorder} hands over, deletes
- * old segments, and serves reads at a limited rate. A failing disk ends replays, but never trading. A segment expires
- * only if this host's clock and cluster time both say so, because either may be wrong. Thread-safe.
+ * old segments, and serves reads at a limited rate. A failing disk pauses replays, but never trading.
+ * A segment expires only if this host's clock and cluster time both say so, because either may be wrong. Thread-safe.
  */
 public final class ReportStore implements AutoCloseable
 {
@@ -41,6 +42,8 @@ public final class ReportStore implements AutoCloseable
     private static final long SEGMENT_AGE_NS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int SYNC_TIMEOUT_S = 5;
+    private static final FileAttribute<?> PRIVATE =
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
     /** With very many accounts, segments grow so that their heads take at most a fifth. */
     private static final int REPORT_BYTES_PER_HEAD_BYTE = 4;
 
@@ -53,7 +56,7 @@ public final class ReportStore implements AutoCloseable
     private final EpochClock hostClock;
     private FileChannel lock;
     private SegmentLog log;
-    private ReportJournal journal;
+    private volatile ReportJournal journal;
     /** Guarded by this, as is {@link #pending}: the event before the pending reports if the journal must restart. */
     private Mark restart;
     private ModelSerializer pending = ModelSerializer.empty();
@@ -63,7 +66,9 @@ public final class ReportStore implements AutoCloseable
     private long pendingChainHash;
     private long clusterTimeNs;
     private long rolledNs;
-    private boolean hasFailed;
+    private Mark takenEnd;
+    /** Null unless a write has failed. Its reports are in {@link #taken}. */
+    private Batch failed;
     private long failedNs;
     private volatile boolean isVerified;
     private volatile boolean isFull;
@@ -82,8 +87,18 @@ public final class ReportStore implements AutoCloseable
     {
     }
 
-    private record Batch(Mark restart, ModelSerializer reports, Mark end)
+    /** @param restart null, or the event after which the journal starts anew, in place of {@code begin}. */
+    private record Batch(Mark restart, Mark begin, ModelSerializer reports, Mark end)
     {
+        static Batch emptyAt(final Mark mark)
+        {
+            return new Batch(null, mark, ModelSerializer.empty(), mark);
+        }
+
+        static Batch restartAt(final Mark mark)
+        {
+            return new Batch(mark, mark, ModelSerializer.empty(), mark);
+        }
     }
 
     public ReportStore(final Settings settings, final NanoClock clock, final EpochClock hostClock)
@@ -108,8 +123,7 @@ public final class ReportStore implements AutoCloseable
 
     private void open() throws IOException
     {
-        Files.createDirectories(
-            settings.dir(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(settings.dir(), PRIVATE);
         lock = FileChannel.open(settings.dir().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (null == lock.tryLock())
         {
@@ -124,6 +138,7 @@ public final class ReportStore implements AutoCloseable
         epochId = journal.epochId();
         pendingEventSeq = journal.eventSeq();
         pendingChainHash = journal.chainHash();
+        takenEnd = lastMark();
     }
 
     /** Whether this gateway owns the folder. */
@@ -208,7 +223,8 @@ public final class ReportStore implements AutoCloseable
     private synchronized Batch take()
     {
         final ModelSerializer full = pending;
-        final Batch batch = new Batch(restart, full.reader(), lastMark());
+        final Batch batch = new Batch(restart, takenEnd, full, lastMark());
+        takenEnd = batch.end();
         pending = taken;
         taken = full;
         pending.clear();
@@ -217,30 +233,63 @@ public final class ReportStore implements AutoCloseable
         return batch;
     }
 
+    /** While the disk fails, no further batch is taken. So the store fills up, and the rest is backfilled later. */
     private void write()
     {
-        final Batch batch = take();
+        if (null == failed || clock.nanoTime() - failedNs >= RETRY_NS && attempt(failed, true))
+        {
+            attempt(take(), false);
+        }
+    }
+
+    private boolean attempt(final Batch batch, final boolean isRetry)
+    {
         try
         {
-            if (!hasFailed)
-            {
-                write(batch);
-                trim();
-            }
-            else if (clock.nanoTime() - failedNs >= RETRY_NS)
-            {
-                journal.reset(batch.end().eventSeq(), batch.end().chainHash());
-                epochId = journal.epochId();
-                hasFailed = false;
-            }
+            write(isRetry ? reopenFor(batch) : batch);
+            trim();
             sizeBytes = log.sizeBytes();
+            failed = null;
         }
-        catch (final IOException | RuntimeException ex)
+        catch (final IOException | UncheckedIOException ex)
         {
-            hasFailed = true;
-            failedNs = clock.nanoTime();
-            onLoss("cannot write " + settings.dir() + ": " + ex);
+            onFailure(batch, ex);
         }
+        catch (final RuntimeException ex)
+        {
+            // The batch itself is at fault, so the journal must start anew behind it.
+            onFailure(Batch.restartAt(batch.end()), ex);
+        }
+        return null == failed;
+    }
+
+    private void onFailure(final Batch toRetry, final Exception cause)
+    {
+        failed = toRetry;
+        failedNs = clock.nanoTime();
+        lossCount.incrementAndGet();
+        LOGGER.warn("cannot write {}; replays wait, and the write is retried: {}", settings.dir(), cause.toString());
+    }
+
+    /** Recovers the journal up to its last mark, as a start does. Returns what it lacks of the batch. */
+    private Batch reopenFor(final Batch batch) throws IOException
+    {
+        log.close();
+        Files.createDirectories(settings.dir(), PRIVATE);
+        log = new SegmentLog(settings.dir());
+        journal = new ReportJournal(log);
+        deleteExpired();
+        final Mark end = log.isEmpty() ? null : new Mark(journal.eventSeq(), journal.chainHash());
+        if (null == batch.restart() && batch.end().equals(end))
+        {
+            return Batch.emptyAt(batch.end());
+        }
+        if (null != batch.restart() || batch.begin().equals(end))
+        {
+            return batch;
+        }
+        // The disk has lost what it had accepted.
+        return new Batch(batch.begin(), batch.begin(), batch.reports(), batch.end());
     }
 
     private void write(final Batch batch) throws IOException
@@ -253,14 +302,25 @@ public final class ReportStore implements AutoCloseable
                     batch.restart().eventSeq());
             }
             journal.reset(batch.restart().eventSeq(), batch.restart().chainHash());
+            publishEpoch();
         }
-        while (batch.reports().hasMore())
+        final ModelSerializer reports = batch.reports().reader();
+        while (reports.hasMore())
         {
-            journal.append(batch.reports());
+            journal.append(reports);
         }
         if (batch.end().eventSeq() != journal.eventSeq())
         {
             journal.mark(batch.end().eventSeq(), batch.end().chainHash());
+        }
+    }
+
+    /** A restart that is still pending has published a later one. */
+    private synchronized void publishEpoch()
+    {
+        if (null == restart)
+        {
+            epochId = journal.epochId();
         }
     }
 
@@ -280,19 +340,24 @@ public final class ReportStore implements AutoCloseable
         }
         journal.roll();
         log.postdateLastClosed(clusterTimeMs());
-        final long nowMs = Math.min(hostClock.time(), clusterTimeMs());
         rolledNs = clock.nanoTime();
         // The other half of the room is for the model file, and for whatever shares the disk.
         final long maxBytes =
             Math.min(settings.maxBytes(), (log.sizeBytes() + settings.dir().toFile().getUsableSpace()) / 2);
+        deleteExpired();
+        while (log.sizeBytes() > maxBytes && log.deleteFirstBefore(Long.MAX_VALUE))
+        {
+            onLoss("the reports need more than reports.max.bytes, or half of the room on their disk");
+        }
+    }
+
+    private void deleteExpired() throws IOException
+    {
+        final long nowMs = Math.min(hostClock.time(), clusterTimeMs());
         boolean hasDeleted = true;
         while (hasDeleted)
         {
             hasDeleted = log.deleteFirstBefore(nowMs - settings.retentionMs());
-        }
-        while (log.sizeBytes() > maxBytes && log.deleteFirstBefore(Long.MAX_VALUE))
-        {
-            onLoss("the reports need more than reports.max.bytes, or half of the room on their disk");
         }
     }
 
@@ -321,8 +386,7 @@ public final class ReportStore implements AutoCloseable
         write();
         try
         {
-            return hasFailed ? ReportPage.of(ReplayStatus.EXPIRED) :
-                isReadable && journal.eventSeq() >= minEventSeq ? query.call() :
+            return null == failed && isReadable && journal.eventSeq() >= minEventSeq ? query.call() :
                 ReportPage.of(ReplayStatus.UNAVAILABLE);
         }
         catch (final Exception ex)
@@ -343,20 +407,36 @@ public final class ReportStore implements AutoCloseable
         return turn;
     }
 
-    /** Blocks until all reports so far are durable, or logs why they are not. Returns false after a timeout. */
+    /** Blocks until all reports so far are durable, or logs why they are not. Returns whether they are. */
     boolean sync()
     {
         try
         {
-            CompletableFuture.runAsync(this::write, executor).thenRunAsync(() -> UncheckedIo.run(log::sync), executor)
+            return CompletableFuture.supplyAsync(this::writeDurably, executor)
                 .orTimeout(SYNC_TIMEOUT_S, TimeUnit.SECONDS).join();
-            return true;
         }
         catch (final CompletionException | RejectedExecutionException ex)
         {
             LOGGER.warn("cannot fsync {}: {}", settings.dir(), ex.toString());
             return !(ex.getCause() instanceof TimeoutException);
         }
+    }
+
+    private boolean writeDurably()
+    {
+        write();
+        try
+        {
+            if (null == failed)
+            {
+                log.sync();
+            }
+        }
+        catch (final IOException ex)
+        {
+            onFailure(Batch.emptyAt(takenEnd), ex);
+        }
+        return null == failed;
     }
 
     @Override

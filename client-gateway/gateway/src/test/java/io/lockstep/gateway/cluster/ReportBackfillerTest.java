@@ -1,5 +1,6 @@
 package io.lockstep.gateway.cluster;
 
+import io.aeron.exceptions.AeronException;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.report.ReportRecorder;
 import io.lockstep.gateway.report.ReportStore;
@@ -38,6 +39,7 @@ class ReportBackfillerTest
     private Path directory;
     private volatile CompletableFuture<Void> diskResumed = CompletableFuture.completedFuture(null);
     private int tailCount;
+    private int failuresLeft;
 
     /** The store's thread reads this clock after each write. */
     private long nanoTime()
@@ -62,6 +64,10 @@ class ReportBackfillerTest
             (checkpoint, handler) ->
             {
                 tailCount++;
+                if (checkpoint.eventSeq() > events.size() / 2 && failuresLeft-- > 0)
+                {
+                    throw new AeronException("the archive does not answer");
+                }
                 return new ListedEvents(events, checkpoint, handler, checkpoint.isStart() ? 16 : 64);
             }));
         return updater;
@@ -115,9 +121,10 @@ class ReportBackfillerTest
             .toList();
         final List<String> expected = record("steady", events, (eventSeq) -> false, 0);
         final SplittableRandom random = new SplittableRandom(SEED);
+        failuresLeft = 3;
         final List<String> backfilled = record("slow", events, (eventSeq) -> 0 == random.nextInt(3), 0);
 
-        assertTrue(tailCount > 20, tailCount + " tails");
+        assertTrue(tailCount > 20 && failuresLeft < 0, tailCount + " tails");
         assertIterableEquals(expected, backfilled, "seed " + SEED);
         // The model that a restart loads is never ahead of the journal.
         assertIterableEquals(

@@ -7,6 +7,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -102,6 +104,50 @@ class ReportStoreTest
             assertEquals(ReplayStatus.COMPLETE, append(store, 500));
             assertEquals(ReplayStatus.EXPIRED, append(store, 700));
             assertTrue(store.lossCount() > 0 && store.sizeBytes() <= 65_536, "" + store.sizeBytes());
+        }
+    }
+
+    @Test
+    void shouldKeepItsReportsAndWriteTheOthersOnceTheDiskWorksAgain(@TempDir final Path elsewhere) throws IOException
+    {
+        try (ReportStore store = open(Long.MAX_VALUE))
+        {
+            store.onVerified(0);
+            append(store, 3);
+            final long epochId = store.epochId();
+            // A file in the folder's place lets the next segment fail, and each attempt to open the journal again.
+            Files.move(directory, elsewhere.resolve("reports"));
+            Files.createFile(directory);
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(1));
+            assertEquals(ReplayStatus.UNAVAILABLE, append(store, 3));
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+            assertEquals(ReplayStatus.UNAVAILABLE, append(store, 3));
+            assertFalse(store.sync(), "no model may be saved ahead of the journal");
+
+            Files.delete(directory);
+            Files.move(elsewhere.resolve("reports"), directory);
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+
+            assertEquals(ReplayStatus.COMPLETE, append(store, 3));
+            assertEquals(12, store.after(7, 0, seq).join().reports().size());
+            assertEquals(epochId, store.epochId());
+            assertTrue(store.sync());
+        }
+    }
+
+    @Test
+    void shouldStartAnewRatherThanHaveAHole()
+    {
+        try (ReportStore store = open(Long.MAX_VALUE))
+        {
+            store.onVerified(0);
+            append(store, 3);
+            seq++;
+            append(store, 1);
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+
+            assertEquals(ReplayStatus.EXPIRED, append(store, 1));
+            assertEquals(1, store.after(7, seq - 1, seq).join().reports().size());
         }
     }
 
