@@ -9,6 +9,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.model.keys.SealedKeys;
 import io.lockstep.gateway.model.order.OrderRateTracker;
+import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeyReplica;
 import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.metrics.Histogram;
@@ -481,7 +482,10 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         {
             return "the read model is catching up";
         }
-        return ageMs > MAX_AGE_MS ? "the read model is " + ageMs + " ms behind" : whyKeysAreStale.get();
+        // The key file is compared once that is the reason, which a lag must not hide.
+        final String ofKeys = whyKeysAreStale.get();
+        return ageMs > MAX_AGE_MS && !ApiKeyStore.NOT_RECONCILED.equals(ofKeys) ?
+            "the read model is " + ageMs + " ms behind" : ofKeys;
     }
 
     private void admit(final PendingRequest request, final boolean isReady, final Executor handOff)

@@ -22,6 +22,9 @@ final class ModelUpdater implements EventHandler
     /** The events that are read at a time. Commands and replies wait for no more. */
     static final int EVENT_LIMIT = 256;
     private static final long ESTIMATE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    /** How long a starting model that has all events of before its start may try to reach the latest one. */
+    private static final long CHASE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long NOT_PROBED = -1;
 
     private final ReadModel model = new ReadModel();
     private final KeyPrefetcher keys = new KeyPrefetcher(this);
@@ -39,6 +42,9 @@ final class ModelUpdater implements EventHandler
     private long afterHash;
     private long readEventSeq;
     private long begunEventSeq;
+    /** The cluster's last event when the gateway started, and the last time at which the model lacked it. */
+    private long startEventSeq = NOT_PROBED;
+    private long lackedStartNs;
     private long nextEstimateNs;
     private volatile long heapBytes;
     private volatile ReferenceData referenceData = ReferenceData.EMPTY;
@@ -211,7 +217,7 @@ final class ModelUpdater implements EventHandler
 
     /**
      * Tracks the model's lag behind the highest eventSeq in the cluster's replies. The model has caught up once it has
-     * reached that event for the first time.
+     * reached that event for the first time. Under overload it never does, so it then counts as a model that lags.
      */
     void track(final long nowNs, final long seenEventSeq, final boolean isProbed)
     {
@@ -225,19 +231,14 @@ final class ModelUpdater implements EventHandler
             {
                 behindSinceNs = 0;
             }
-            if (isProbed && !hasCaughtUp && readEventSeq >= eventSeq && eventSeq >= begunEventSeq)
-            {
-                hasCaughtUp = true;
-                if (null != mark)
-                {
-                    mark.beginAt(checkpoint());
-                }
-                LOGGER.info("read model has caught up at event {}", eventSeq);
-            }
         }
         else if (0 == behindSinceNs)
         {
             behindSinceNs = nowNs;
+        }
+        if (isProbed && !hasCaughtUp)
+        {
+            trackStart(nowNs, seenEventSeq);
         }
         if (hasCaughtUp && null == fault && model.isAtCommandBoundary())
         {
@@ -253,6 +254,26 @@ final class ModelUpdater implements EventHandler
         {
             nextEstimateNs = nowNs + ESTIMATE_INTERVAL_NS;
             heapBytes = Math.max(1, model.heapBytes());
+        }
+    }
+
+    private void trackStart(final long nowNs, final long seenEventSeq)
+    {
+        if (NOT_PROBED == startEventSeq || eventSeq < startEventSeq)
+        {
+            startEventSeq = NOT_PROBED == startEventSeq ? seenEventSeq : startEventSeq;
+            lackedStartNs = nowNs;
+        }
+        if (readEventSeq >= eventSeq && eventSeq >= begunEventSeq &&
+            (eventSeq >= seenEventSeq || nowNs - lackedStartNs >= CHASE_TIMEOUT_NS))
+        {
+            hasCaughtUp = true;
+            if (null != mark)
+            {
+                mark.beginAt(checkpoint());
+            }
+            LOGGER.info("read model has caught up at event {}{}", eventSeq,
+                eventSeq >= seenEventSeq ? "" : ", but lags behind event " + seenEventSeq);
         }
     }
 
