@@ -143,6 +143,9 @@ public final class GatewayConfiguration
     private static final Setting<Long> READ_TIMEOUT_MS =
         KEYS.add("read.timeout.ms", Rule.number(10, 60_000, "ms"), "2000",
         "how long a read waits for the read model to catch up");
+    private static final Setting<Boolean> READY_WHILE_LAGGING = KEYS.add(
+        ChangedDefault.READY_WHILE_LAGGING, Rule.flag(),
+        "whether /readyz stays 200 while the read model is over 5 s behind, so that cancels arrive");
     private static final Setting<Idle> IDLE = KEYS.add("idle", Rule.choice(Idle.class), "backoff",
         "the cluster agent's idle strategy; backoff blocks until a request or a message arrives");
     private static final Setting<Long> PARK_US =
@@ -430,6 +433,11 @@ public final class GatewayConfiguration
     long readTimeoutMs()
     {
         return values.get(READ_TIMEOUT_MS);
+    }
+
+    boolean isReadyWhileLagging()
+    {
+        return values.get(READY_WHILE_LAGGING);
     }
 
     Idle idle()

@@ -96,7 +96,7 @@ final class GatewayMetrics
     {
         final Scrape scrape = new Scrape(LIST);
         final ClusterStatus status = agent.status();
-        scrape.add(READY, null == status.notReady())
+        scrape.add(READY, null == agent.whyOutOfService())
             .add(CONNECTED, status.isConnected())
             .add(UNCONFIRMED, agent.isHistoryUnconfirmed())
             .add(IN_FLIGHT, status.inFlight())

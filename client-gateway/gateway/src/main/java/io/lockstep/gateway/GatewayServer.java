@@ -170,6 +170,10 @@ public final class GatewayServer implements AutoCloseable
             SystemNanoClock.INSTANCE,
             new SystemEpochMicroClock()::microTime);
         configuration.syntheticPastSeed().ifPresent(agent::enableSyntheticPast);
+        if (configuration.isReadyWhileLagging())
+        {
+            agent.stayReadyWhileLagging();
+        }
         return agent;
     }
 

@@ -9,11 +9,11 @@ import static io.lockstep.gateway.api.Router.sync;
 /** The liveness, readiness and status routes. */
 public final class HealthResource
 {
-    private final ClusterFacade cluster;
+    private final AsyncClusterClient cluster;
 
     public HealthResource(final AsyncClusterClient port)
     {
-        this.cluster = new ClusterFacade(port);
+        this.cluster = port;
     }
 
     public void addTo(final Router router)
@@ -31,17 +31,18 @@ public final class HealthResource
 
     private void ready(final HttpCall call)
     {
-        final String notReady = cluster.status().notReady();
+        final String notReady = cluster.whyOutOfService();
         call.replyText(null == notReady ? 200 : 503, (null == notReady ? "ready" : notReady) + '\n');
     }
 
     private void status(final HttpCall call)
     {
         final ClusterStatus status = cluster.status();
-        final JsonWriter json = new JsonWriter().beginObject().field("ready", null == status.notReady());
-        if (null != status.notReady())
+        final String notReady = cluster.whyOutOfService();
+        final JsonWriter json = new JsonWriter().beginObject().field("ready", null == notReady);
+        if (null != notReady)
         {
-            json.field("reason", status.notReady());
+            json.field("reason", notReady);
         }
         call.reply(json
             .field("cluster", status.isConnected() ? "CONNECTED" : "CONNECTING")

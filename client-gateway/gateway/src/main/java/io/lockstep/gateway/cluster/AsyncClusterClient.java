@@ -108,6 +108,12 @@ public interface AsyncClusterClient
 
     ClusterStatus status();
 
+    /** Why a load balancer should send no requests, or null. A gateway that takes only commands may stay in service. */
+    default String whyOutOfService()
+    {
+        return status().notReady();
+    }
+
     /** Whether admission control is shedding new orders, because those in flight take too long. */
     default boolean isBusy()
     {

@@ -81,6 +81,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private Supplier<String> whyKeysAreStale = () -> null;
     private long prefetchLagNs = Long.MAX_VALUE;
     private boolean isFarBehind;
+    private boolean isReadyWhileLagging;
     private volatile boolean isLagging;
     private volatile Thread thread;
     private volatile boolean isConnected;
@@ -131,6 +132,12 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     public void enableSyntheticPast(final long seed)
     {
         feed.model().enableSyntheticPast(seed);
+    }
+
+    /** Keeps the gateway in service however far its model lags. Call this before the agent runs. */
+    public void stayReadyWhileLagging()
+    {
+        isReadyWhileLagging = true;
     }
 
     /**
@@ -457,6 +464,13 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         return new ClusterStatus(
             isAlive, isConnected, notReady(isAlive, ageMs), feed.eventSeq(), ageMs, admission.total(),
             feed.versionGaps(), feed.neededEventSeq());
+    }
+
+    @Override
+    public String whyOutOfService()
+    {
+        final ClusterStatus status = status();
+        return isReadyWhileLagging ? notReady(status.isAlive(), 0) : status.notReady();
     }
 
     private String notReady(final boolean isAlive, final long ageMs)

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 class LaggingAgentTest extends AgentFixture
 {
@@ -53,6 +54,23 @@ class LaggingAgentTest extends AgentFixture
 
         assertEquals(256, Collections.max(eventsByLinkPoll.values()));
         assertEquals(4_096, eventsByLinkPoll.values().stream().mapToInt(Integer::intValue).sum());
+    }
+
+    @Test
+    void shouldStayInServiceWhileItLagsOnlyIfSoConfiguredAndItsKeysAreCurrent()
+    {
+        agent.confirmKeys(SECOND_NS, SECOND_NS, () -> whyKeysAreStale);
+        probe(0);
+        probe(1_000_000);
+        nowNs += 6 * SECOND_NS;
+        agent.doWork();
+        assertEquals("the read model is 6000 ms behind", agent.whyOutOfService());
+
+        agent.stayReadyWhileLagging();
+        assertNull(agent.whyOutOfService());
+        assertEquals("the read model is 6000 ms behind", agent.status().notReady());
+        whyKeysAreStale = "stale";
+        assertEquals("stale", agent.whyOutOfService());
     }
 
     @Test

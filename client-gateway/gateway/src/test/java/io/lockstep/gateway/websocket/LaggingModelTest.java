@@ -37,12 +37,13 @@ class LaggingModelTest
     private static final String SYMBOL = "symbol=BTCUSDT";
     private static final String LIMIT_ORDER =
         SYMBOL + "&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=90&newClientOrderId=";
-    private static final Pattern LAG = Pattern.compile("is (\\d+) ms behind");
+    private static final Pattern LAG = Pattern.compile("\"ageMs\":(\\d+)");
 
     @Test
     void shouldTakeCancelsAndFollowKeysWhileTheModelLags(@TempDir final Path directory)
     {
-        final Map<String, String> settings = Map.of("api.keys.max.age.ms", "" + MAX_AGE_MS, "read.timeout.ms", "5000");
+        final Map<String, String> settings =
+            Map.of("api.keys.max.age.ms", "" + MAX_AGE_MS, "read.timeout.ms", "5000", "ready.while.lagging", "true");
         try (FixExchange exchange = new FixExchange(directory, settings);
             FixClient fix = exchange.logOn(SessionKind.ORDER_ENTRY, FixProfile.PLAIN, ALICE);
             ApiClient socket = new ApiClient(exchange.gateway().port, ""))
@@ -63,6 +64,7 @@ class LaggingModelTest
             {
                 place(exchange, BOB, "unseen");
                 Await.until("the model lags", () -> lagMs(exchange) > MAX_AGE_MS);
+                assertEquals("ready\n", exchange.get("/readyz"));
 
                 pause.hideOrders(true);
                 assertIterableEquals(ofSingles, run(exchange, keys, "c", OrderScript::changeSingleOrders));
@@ -85,7 +87,7 @@ class LaggingModelTest
 
                 assertFollowsKeys(exchange);
             }
-            exchange.gateway().awaitReady();
+            Await.until("the model has caught up", () -> 0 == lagMs(exchange));
             assertEquals("[]", exchange.ok(ALICE, "GET", OPEN_ORDERS, SYMBOL));
             assertEquals(401, exchange.signed(BOB, "GET", OPEN_ORDERS, SYMBOL).statusCode());
             for (final String id : List.of("http", "socket", "legacy", "fix", "rest"))
@@ -132,7 +134,7 @@ class LaggingModelTest
 
     private static long lagMs(final FixExchange exchange)
     {
-        final Matcher lag = LAG.matcher(exchange.get("/readyz"));
+        final Matcher lag = LAG.matcher(exchange.get("/status"));
         return lag.find() ? Long.parseLong(lag.group(1)) : 0;
     }
 
