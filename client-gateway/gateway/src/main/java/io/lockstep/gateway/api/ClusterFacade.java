@@ -6,6 +6,7 @@ import io.lockstep.gateway.api.OrderFilterChecker.Failure;
 import io.lockstep.gateway.cluster.AccountOrders;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterCommand.OrderChange;
 import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.LevelProbe;
 import io.lockstep.gateway.cluster.Outcome;
@@ -161,10 +162,19 @@ public final class ClusterFacade
         {
             return completedFuture(RejectExplainer.error(command, outcome, request, port.referenceData(), null));
         }
-        return readOrElse(
+        final Supplier<CompletableFuture<ApiException>> fromModel = () -> readOrElse(
             call,
             (model) -> RejectExplainer.error(command, outcome, request, port.referenceData(), model),
             () -> RejectExplainer.error(command, outcome, request, port.referenceData(), null));
+        if (RejectCode.ORDER_ALREADY_CLOSED == outcome.reject() && command instanceof OrderChange change &&
+            call.accountId() == change.accountId())
+        {
+            final OrderIdentifier name = new OrderIdentifier(change.orderId(), change.origClientOrderId());
+
+            return queryIfLagging(call, change.instrumentId(), name).thenCompose((queried) -> null == queried ?
+                fromModel.get() : completedFuture(RejectExplainer.ofClosed(change, queried.order(), request)));
+        }
+        return fromModel.get();
     }
 
     /**

@@ -8,6 +8,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.CancelOrderList;
 import io.lockstep.gateway.cluster.ClusterCommand.MoveMoney;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrderList;
+import io.lockstep.gateway.cluster.ClusterCommand.OrderChange;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.ReplaceOrder;
 import io.lockstep.gateway.cluster.Outcome;
@@ -324,7 +325,7 @@ final class RejectExplainer
         final AccountView account)
     {
         final boolean isById = OrderInfo.NONE != orderId;
-        final String name = isById ? idName + ": " + orderId : clientIdName + ": " + clientOrderId;
+        final String name = nameOf(idName, orderId, clientIdName, clientOrderId);
         if (RejectCode.UNKNOWN_ORDER == reject)
         {
             return name + " is no order of this account in " + instrument.compactSymbol() +
@@ -334,10 +335,32 @@ final class RejectExplainer
         {
             final OrderInfo order = null == account ? null :
                 isById ? account.order(orderId) : account.order(clientOrderId);
-            return name + " has ended" +
-                (null == order ? "" : ": " + OrderInfo.statusName(order.status(), order.closeReason()));
+            return hasEnded(name, order);
         }
         return null;
+    }
+
+    /** The error that {@link #error} has for the change of a closed order, from the cluster's report of that order. */
+    static ApiException ofClosed(
+        final OrderChange change, final OrderInfo order, final RejectCodeMapper.Request request)
+    {
+        final String name = change instanceof ReplaceOrder ?
+            nameOf("cancelOrderId", change.orderId(), "cancelOrigClientOrderId", change.origClientOrderId()) :
+            nameOf("orderId", change.orderId(), "origClientOrderId", change.origClientOrderId());
+
+        return RejectCodeMapper.errorOf(RejectCode.ORDER_ALREADY_CLOSED, request, hasEnded(name, order));
+    }
+
+    private static String nameOf(
+        final String idName, final long orderId, final String clientIdName, final String clientOrderId)
+    {
+        return OrderInfo.NONE != orderId ? idName + ": " + orderId : clientIdName + ": " + clientOrderId;
+    }
+
+    private static String hasEnded(final String name, final OrderInfo order)
+    {
+        return name + " has ended" +
+            (null == order ? "" : ": " + OrderInfo.statusName(order.status(), order.closeReason()));
     }
 
     private static String ofAmendment(

@@ -50,6 +50,8 @@ public sealed interface ClusterCommand
         /** {@link OrderInfo#NONE} if a client order id identifies the order. */
         long orderId();
 
+        String origClientOrderId();
+
         int instrumentId();
 
         /** The same command for another order. */

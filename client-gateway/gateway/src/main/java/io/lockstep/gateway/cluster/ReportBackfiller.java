@@ -63,7 +63,7 @@ final class ReportBackfiller implements AutoCloseable
         }
     }
 
-    /** Whether the recorder is to follow the gateway's model again. After a lasting failure, its journal starts anew. */
+    /** Whether the recorder is to follow the gateway's model again. If it has given up, the journal starts anew. */
     boolean isDone()
     {
         return hasFailed || 0 == lag() && gateway.model().isAtCommandBoundary() && !recorder.isFull();

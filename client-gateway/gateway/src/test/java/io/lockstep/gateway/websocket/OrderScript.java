@@ -3,9 +3,12 @@ package io.lockstep.gateway.websocket;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Requests of one key, whose responses are equal in each run, apart from ids and times. It leaves no open order. */
 final class OrderScript
@@ -52,6 +55,13 @@ final class OrderScript
         replace("old", "new&selfTradePreventionMode=EXPIRE_BOTH");
         replace("new", "newer&strategyId=9");
         cancel("newer");
+
+        place(BID.replace("quantity=5", "quantity=1") + "95", "gone");
+        fillOne();
+        askInVain("DELETE", ORDER, "origClientOrderId=#gone");
+        askInVain("POST", ORDER + "/cancelReplace",
+            BID + "94&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=#gone");
+        askInVain("DELETE", ORDER, "origClientOrderId=#unknown");
         return endRound();
     }
 
@@ -121,13 +131,29 @@ final class OrderScript
 
     private void ask(final String method, final String path, final String query)
     {
-        responses.add(send(method, path, query).replace(runId, "")
-            .replaceAll("((?<!strategy)Id|Time)\":\\d+", "$1\":N"));
+        record(send(method, path, query));
+    }
+
+    private void askInVain(final String method, final String path, final String query)
+    {
+        final HttpResponse<String> response = signed(method, path, query);
+        assertEquals(400, response.statusCode(), response.body());
+        record(response.body());
+    }
+
+    private void record(final String json)
+    {
+        responses.add(json.replace(runId, "").replaceAll("((?<!strategy)Id|Time)\":\\d+", "$1\":N"));
     }
 
     private String send(final String method, final String path, final String query)
     {
+        return KeyGateway.ok(signed(method, path, query));
+    }
+
+    private HttpResponse<String> signed(final String method, final String path, final String query)
+    {
         final String params = (query.isEmpty() ? "" : query.replace("#", runId + round) + '&') + "symbol=BTCUSDT";
-        return KeyGateway.ok(exchange.gateway().signed(method, path, params, key));
+        return exchange.gateway().signed(method, path, params, key);
     }
 }
