@@ -239,6 +239,35 @@ class ClusterCommandsTest
         assertArrayEquals(bundle, Files.readAllBytes(dir.resolve("x/bundles/n0.bundle")));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "gateway.http.prot=1 | gateway.http.prot: ",
+        "node.profile=quick | node.profile: ",
+        "gateway.http.port=0 | gateway.http.port=0: ",
+        "gateway.http.tls.key.file=/etc/lockstep/key.pem | gateway.http.tls."})
+    void shouldSayWhereABadSettingComesFrom(final String setting, final String start) throws IOException
+    {
+        run(0, VALID);
+        final String ofOption = run(2, AGAIN + "--set " + setting);
+        Files.writeString(dir.resolve(FILE), description() + "set." + setting + "\n");
+        final String ofLine = run(2, AGAIN + "--set bridge.kafka.prefix=a.");
+
+        assertTrue(ofOption.contains("--set " + start) && !ofOption.contains(FILE), ofOption);
+        assertTrue(ofLine.contains("set." + start) && ofLine.contains(dir.resolve(FILE) + ")"), ofLine);
+        assertFalse(ofLine.contains("--set"), ofLine);
+    }
+
+    @Test
+    void shouldNameTheLineThatSetsARoleWithoutHosts() throws IOException
+    {
+        assertTrue(run(0, VALID + "--set feed.http.port=1").contains("--set feed has no effect without --feed"));
+
+        final String output = run(0, AGAIN);
+
+        assertTrue(
+            output.contains("set.feed.http.port: has no effect without hosts.feed (" + dir.resolve(FILE)), output);
+    }
+
     @Test
     void shouldRejectTheRemovalOfWhatIsNotThere()
     {

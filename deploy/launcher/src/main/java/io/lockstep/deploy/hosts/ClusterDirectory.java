@@ -129,7 +129,7 @@ public final class ClusterDirectory
         site.requireAtMostOneNewNode(cluster);
         for (final Role role : Role.values())
         {
-            checkOverrides(cluster, role);
+            checkOverrides(cluster, stored, role);
         }
         warnAboutLoopbackStores(cluster);
         if (!rendered.values().isEmpty())
@@ -312,20 +312,21 @@ public final class ClusterDirectory
             instance.exists() ? instance.settings().chainId() : new SecureRandom().nextLong(1, Long.MAX_VALUE));
     }
 
-    private void checkOverrides(final ClusterDescription cluster, final Role role)
+    private void checkOverrides(final ClusterDescription cluster, final ClusterDescription stored, final Role role)
     {
         final Map<String, String> overrides = cluster.overrides(role);
         if (overrides.isEmpty())
         {
             return;
         }
+        final SettingErrorFormatter errors = new SettingErrorFormatter(role, overrides, stored.overrides(role), file());
         if (cluster.hosts(role).isEmpty())
         {
-            out.accept("warning: --set " + role.word() + " has no effect without --" + role.word());
+            errors.withoutHosts().forEach((warning) -> out.accept("warning: " + warning));
             return;
         }
-        SettingsCheck.requireValid(role, RoleSettings.of(cluster, cluster.hosts(role).get(0), role),
-            () -> RoleSettings.requireReachable(cluster, role));
+        SettingsCheck.requireValid(role, RoleSettings.of(cluster, cluster.hosts(role).get(0), role), errors,
+            () -> RoleSettings.requireReachable(cluster, role, errors));
     }
 
     /** They stay in the description, and return with the next upgrade. */

@@ -27,7 +27,7 @@ final class RoleSettings
     }
 
     /** @throws UsageFailure if a setting puts a listener where the firewall or the other hosts do not expect it. */
-    static void requireReachable(final ClusterDescription cluster, final Role role)
+    static void requireReachable(final ClusterDescription cluster, final Role role, final SettingErrorFormatter errors)
     {
         final Map<String, String> standard = standard(cluster, cluster.hosts(role).get(0), role);
         cluster.overrides(role).forEach((key, value) ->
@@ -35,19 +35,21 @@ final class RoleSettings
             final String expected = standard.get(key);
             if (key.matches("http\\.host|.*\\.ports?") && !value.equals(expected))
             {
-                final String option = "--set " + role.word() + "." + key + "=" + value + ": ";
+                final String setting = key + "=" + value + ": ";
                 if (null == expected)
                 {
-                    throw new UsageFailure(option + "the firewall would not guard this port; add --fix");
+                    throw new UsageFailure(
+                        errors.format(setting + "the firewall would not guard this port; add --fix"));
                 }
                 if (!PortTable.isMovable(role, key))
                 {
-                    throw new UsageFailure(option + "must be " + expected + ", because the firewall and the other " +
-                        "hosts rely on it; leave it out");
+                    throw new UsageFailure(errors.format(setting + "must be " + expected +
+                        ", because the firewall and the other hosts rely on it; leave it out"));
                 }
                 if (!value.matches("[1-9]\\d*"))
                 {
-                    throw new UsageFailure(option + "must be a fixed port, so that the firewall can guard it");
+                    throw new UsageFailure(
+                        errors.format(setting + "must be a fixed port, so that the firewall can guard it"));
                 }
             }
         });

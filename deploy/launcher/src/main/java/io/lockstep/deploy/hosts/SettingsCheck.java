@@ -28,7 +28,9 @@ final class SettingsCheck
     }
 
     /** @param clusterCheck runs after the check of each key. Its advice fits a cluster better than the process's. */
-    static void requireValid(final Role role, final Map<String, String> settings, final Runnable clusterCheck)
+    static void requireValid(
+        final Role role, final Map<String, String> settings, final SettingErrorFormatter errors,
+        final Runnable clusterCheck)
     {
         final Properties properties = new Properties();
         // The files are on the host, not here, so any readable file stands in for them.
@@ -47,7 +49,7 @@ final class SettingsCheck
         catch (final SettingsException ex)
         {
             throw new UsageFailure(ex.getMessage().lines()
-                .map((line) -> "--set " + role.word() + "." + withManual(line))
+                .map((line) -> errors.format(withManual(line)))
                 .collect(Collectors.joining("\n")), ex);
         }
         catch (final IOException | ReflectiveOperationException ex)
