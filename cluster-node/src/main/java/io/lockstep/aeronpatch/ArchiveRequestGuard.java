@@ -1,6 +1,7 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.Aeron;
+import io.aeron.CommonContext;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.archive.Archive;
@@ -38,7 +39,8 @@ import java.util.function.Predicate;
  * for proof of sender.</li>
  * <li>A reader stops only its own replays.</li>
  * <li>Readers cannot use up the replays, because elections, catch-ups and snapshots need them too.</li>
- * <li>The node chooses the buffers for its responses, and for a reader's replays.</li>
+ * <li>The node chooses the buffers for its responses, and for a reader's replays, and rejects a request for which
+ * it has no room.</li>
  * <li>A node truncates, and replays of its log, only what its {@link Policies} permit.</li>
  * </ul>
  */
@@ -51,10 +53,12 @@ public final class ArchiveRequestGuard implements AuthorisationService
     private static final int RESERVED_CHECKS = 4;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ReplyChannelFilter channelFilter = new ReplyChannelFilter("");
     private final AuthorisationService byAction;
     private final Predicate<byte[]> isNode;
     private final Path archiveDir;
     private final Policies policies;
+    private final LogBufferAllocator buffers;
     private Object conductor;
     private FragmentHandler adapter;
     private Archive.Context context;
@@ -77,8 +81,9 @@ public final class ArchiveRequestGuard implements AuthorisationService
     /** @param isNode tests an encoded principal. All others are readers. */
     public ArchiveRequestGuard(
         final AuthorisationService byAction, final Predicate<byte[]> isNode, final Path archiveDir,
-        final Policies policies)
+        final Policies policies, final LogBufferAllocator buffers)
     {
+        this.buffers = buffers;
         this.policies = policies;
         this.byAction = byAction;
         this.isNode = isNode;
@@ -129,10 +134,24 @@ public final class ArchiveRequestGuard implements AuthorisationService
         {
             throw Reflection.unreachable(ex);
         }
-        if (hasClientChannel())
+        final int templateId = header.templateId();
+        if (ConnectRequestDecoder.TEMPLATE_ID == templateId || AuthConnectRequestDecoder.TEMPLATE_ID == templateId)
         {
-            final DirectBuffer filtered = ReplyChannelFilter.filterRequest(request, 0, length);
-            adapter.onFragment(filtered, 0, filtered.capacity(), frame);
+            final boolean isLocal = CommonContext.IPC_CHANNEL.equals(((Image)frame.context()).sourceIdentity());
+            if (isLocal || buffers.admitsRequest(context.controlTermBufferLength()))
+            {
+                forwardFiltered(request, length, frame);
+            }
+        }
+        else if (!isFromNode &&
+            (ReplayRequestDecoder.TEMPLATE_ID == templateId || BoundedReplayRequestDecoder.TEMPLATE_ID == templateId))
+        {
+            if (!buffers.admitsRequest(EventStream.TERM_LENGTH))
+            {
+                // Aeron then answers as it does at the limit of replays.
+                context.maxConcurrentReplays(0);
+            }
+            forwardFiltered(request, length, frame);
         }
         else
         {
@@ -140,14 +159,10 @@ public final class ArchiveRequestGuard implements AuthorisationService
         }
     }
 
-    private boolean hasClientChannel()
+    private void forwardFiltered(final DirectBuffer request, final int length, final Header frame)
     {
-        return switch (header.templateId())
-        {
-            case ConnectRequestDecoder.TEMPLATE_ID, AuthConnectRequestDecoder.TEMPLATE_ID -> true;
-            case ReplayRequestDecoder.TEMPLATE_ID, BoundedReplayRequestDecoder.TEMPLATE_ID -> !isFromNode;
-            default -> false;
-        };
+        final DirectBuffer filtered = channelFilter.filterRequest(request, 0, length);
+        adapter.onFragment(filtered, 0, filtered.capacity(), frame);
     }
 
     private boolean check(final UnsafeBuffer request, final Image sender) throws ReflectiveOperationException

@@ -1,6 +1,7 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.ControlledFragmentAssembler;
+import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
 import io.aeron.cluster.codecs.HeartbeatRequestDecoder;
@@ -16,13 +17,16 @@ import java.util.function.UnaryOperator;
 
 /**
  * Reads the requests of clients before the consensus module does, on that module's thread. It filters their reply
- * channels, and leaves a command in its sender's buffer until it is admitted to the log.
+ * channels, drops those whose replies would have no room, and leaves a command in its sender's buffer until it is
+ * admitted to the log.
  */
 public final class ClientRequestInterceptor
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ControlledFragmentHandler ingress;
     private final Admission admission;
+    private final LogBufferAllocator buffers;
+    private final ReplyChannelFilter channelFilter;
 
     /** Decides when a command enters the log. A command that is not admitted is offered again. */
     public interface Admission
@@ -31,8 +35,12 @@ public final class ClientRequestInterceptor
         boolean admit(int imageId, int length);
     }
 
-    private ClientRequestInterceptor(final ControlledFragmentHandler ingress, final Admission admission)
+    private ClientRequestInterceptor(
+        final ControlledFragmentHandler ingress, final Admission admission, final LogBufferAllocator buffers,
+        final String members)
     {
+        channelFilter = new ReplyChannelFilter(ClusterMember.ingressEndpoints(ClusterMember.parse(members)));
+        this.buffers = buffers;
         this.ingress = ingress;
         this.admission = admission;
     }
@@ -45,6 +53,7 @@ public final class ClientRequestInterceptor
     public static void install(
         final ConsensusModule consensusModule,
         final Admission admission,
+        final LogBufferAllocator buffers,
         final UnaryOperator<ControlledFragmentHandler> filter)
     {
         try
@@ -53,19 +62,20 @@ public final class ClientRequestInterceptor
             final Object adapter = Reflection.read(agent, "ingressAdapter");
             final Field assembler = Reflection.field(adapter.getClass(), "udpFragmentAssembler");
             final ControlledFragmentHandler ingress = ((ControlledFragmentAssembler)assembler.get(adapter)).delegate();
-            final ClientRequestInterceptor interceptor = new ClientRequestInterceptor(filter.apply(ingress), admission);
+            final ClientRequestInterceptor interceptor = new ClientRequestInterceptor(
+                filter.apply(ingress), admission, buffers, consensusModule.context().clusterMembers());
             assembler.set(adapter, new ControlledFragmentAssembler(interceptor::onIngress));
 
             ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->
             {
-                if (interceptor.isQuery(buffer, offset))
-                {
-                    final DirectBuffer query = ReplyChannelFilter.filterRequest(buffer, offset, length);
-                    next.onFragment(query, 0, query.capacity(), frame);
-                }
-                else
+                if (!interceptor.isQuery(buffer, offset))
                 {
                     next.onFragment(buffer, offset, length, frame);
+                }
+                else if (buffers.admitsRequest(LogBufferAllocator.SESSION_TERM_LENGTH))
+                {
+                    final DirectBuffer query = interceptor.channelFilter.filterRequest(buffer, offset, length);
+                    next.onFragment(query, 0, query.capacity(), frame);
                 }
             });
         }
@@ -85,7 +95,11 @@ public final class ClientRequestInterceptor
         }
         if (SessionConnectRequestDecoder.TEMPLATE_ID == templateId)
         {
-            final DirectBuffer request = ReplyChannelFilter.filterRequest(buffer, offset, length);
+            if (!buffers.admitsRequest(LogBufferAllocator.SESSION_TERM_LENGTH))
+            {
+                return ControlledFragmentHandler.Action.CONTINUE;
+            }
+            final DirectBuffer request = channelFilter.filterRequest(buffer, offset, length);
             return ingress.onFragment(request, 0, request.capacity(), frame);
         }
         return ingress.onFragment(buffer, offset, length, frame);

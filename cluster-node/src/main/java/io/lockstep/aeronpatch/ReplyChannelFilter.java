@@ -2,6 +2,9 @@ package io.lockstep.aeronpatch;
 
 import io.aeron.ChannelUri;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.driver.Configuration;
+import io.aeron.logbuffer.FrameDescriptor;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import static io.aeron.CommonContext.ALIAS_PARAM_NAME;
+import static io.aeron.CommonContext.CHANNEL_SEND_TIMESTAMP_OFFSET_PARAM_NAME;
 import static io.aeron.CommonContext.ENDPOINT_PARAM_NAME;
 import static io.aeron.CommonContext.EOS_PARAM_NAME;
 import static io.aeron.CommonContext.FLOW_CONTROL_PARAM_NAME;
@@ -23,6 +27,7 @@ import static io.aeron.CommonContext.INTERFACE_PARAM_NAME;
 import static io.aeron.CommonContext.LINGER_PARAM_NAME;
 import static io.aeron.CommonContext.MDC_CONTROL_MODE_PARAM_NAME;
 import static io.aeron.CommonContext.MDC_CONTROL_PARAM_NAME;
+import static io.aeron.CommonContext.MTU_LENGTH_PARAM_NAME;
 import static io.aeron.CommonContext.RESPONSE_CORRELATION_ID_PARAM_NAME;
 import static io.aeron.CommonContext.RESPONSE_ENDPOINT_PARAM_NAME;
 import static io.aeron.CommonContext.SESSION_ID_PARAM_NAME;
@@ -30,9 +35,9 @@ import static io.aeron.CommonContext.STREAM_ID_PARAM_NAME;
 import static io.aeron.CommonContext.TTL_PARAM_NAME;
 
 /**
- * Reduces the channel on which a request wants its replies to an address. Aeron would create the publication as the
- * client wrote it, before it authenticates that client. A few large buffers would exhaust the node's shared memory,
- * and a reply that exceeds a small MTU would throw in each duty cycle.
+ * Reduces the channel on which a request wants its replies to what reaches the client: its address and its datagrams.
+ * Aeron would create the publication as the client wrote it, before it authenticates that client. No reply needs
+ * larger terms than the node's, and one that exceeds a small MTU would throw in each duty cycle.
  */
 final class ReplyChannelFilter
 {
@@ -45,9 +50,15 @@ final class ReplyChannelFilter
         ENDPOINT_PARAM_NAME, INTERFACE_PARAM_NAME, MDC_CONTROL_PARAM_NAME, MDC_CONTROL_MODE_PARAM_NAME, TTL_PARAM_NAME,
         RESPONSE_CORRELATION_ID_PARAM_NAME, RESPONSE_ENDPOINT_PARAM_NAME, STREAM_ID_PARAM_NAME, ALIAS_PARAM_NAME,
         FLOW_CONTROL_PARAM_NAME, GROUP_PARAM_NAME, GROUP_TAG_PARAM_NAME, EOS_PARAM_NAME);
+    /** Fits each message that Aeron sends in one frame, but for a list of endpoints. */
+    private static final int MIN_MTU = 512;
 
-    private ReplyChannelFilter()
+    private final int minMtu;
+
+    /** @param endpoints the list that the server's replies may contain. */
+    ReplyChannelFilter(final String endpoints)
     {
+        minMtu = BitUtil.align(MIN_MTU + endpoints.length(), FrameDescriptor.FRAME_ALIGNMENT);
     }
 
     /**
@@ -55,7 +66,7 @@ final class ReplyChannelFilter
      *
      * @throws IndexOutOfBoundsException if that field exceeds the request.
      */
-    static UnsafeBuffer filterRequest(final DirectBuffer buffer, final int offset, final int length)
+    UnsafeBuffer filterRequest(final DirectBuffer buffer, final int offset, final int length)
     {
         final UnsafeBuffer request = new UnsafeBuffer(new byte[length + PADDING]);
         request.putBytes(0, buffer, offset, length);
@@ -80,7 +91,7 @@ final class ReplyChannelFilter
     }
 
     /** A channel that is no URI stays as it is, so that Aeron rejects it in its own words. */
-    static String filter(final String channel)
+    String filter(final String channel)
     {
         final ChannelUri uri;
         try
@@ -101,6 +112,12 @@ final class ReplyChannelFilter
             }
         });
         dropped.forEach(uri::remove);
+        final String mtu = uri.get(MTU_LENGTH_PARAM_NAME);
+        if (null != mtu && SystemUtil.parseSize(MTU_LENGTH_PARAM_NAME, mtu) < minMtu)
+        {
+            uri.put(MTU_LENGTH_PARAM_NAME, Integer.toString(minMtu));
+            return uri.toString();
+        }
         return dropped.isEmpty() ? channel : uri.toString();
     }
 
@@ -111,6 +128,10 @@ final class ReplyChannelFilter
             return switch (name)
             {
                 case LINGER_PARAM_NAME -> SystemUtil.parseDuration(name, value) <= MAX_LINGER_NS;
+                // The client's path may not carry longer datagrams, or the client may not reassemble shorter ones.
+                case MTU_LENGTH_PARAM_NAME -> isMtu(SystemUtil.parseSize(name, value));
+                // A negative offset would overwrite the frame's header.
+                case CHANNEL_SEND_TIMESTAMP_OFFSET_PARAM_NAME -> value.matches("reserved|\\d{1,5}");
                 // A tag could name one of the node's own publications.
                 case SESSION_ID_PARAM_NAME -> !ChannelUri.isTagged(value);
                 default -> ADDRESSING.contains(name);
@@ -120,5 +141,10 @@ final class ReplyChannelFilter
         {
             return false;
         }
+    }
+
+    private static boolean isMtu(final long length)
+    {
+        return length <= Configuration.MAX_UDP_PAYLOAD_LENGTH && 0 == length % FrameDescriptor.FRAME_ALIGNMENT;
     }
 }

@@ -22,7 +22,7 @@ import io.lockstep.aeronpatch.DatagramLengthFilter;
 import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.aeronpatch.DriverTimeoutExtender;
 import io.lockstep.aeronpatch.ErrorClassifier;
-import io.lockstep.aeronpatch.ImageMemoryLimiter;
+import io.lockstep.aeronpatch.LogBufferAllocator;
 import io.lockstep.aeronpatch.LogPositionReader;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
@@ -68,16 +68,15 @@ final class NodeContexts implements StorageContext
 {
     private static final int LOG_TERM_LENGTH = 16 * 1024 * 1024;
     private static final int IPC_TERM_LENGTH = 4 * 1024 * 1024;
-    private static final int PUBLICATION_TERM_LENGTH = 1024 * 1024;
+    private static final int PUBLICATION_TERM_LENGTH = LogBufferAllocator.SESSION_TERM_LENGTH;
+    private static final String BUFFERS_FOLDER = "log-buffers";
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
     static final int MAX_SESSIONS = 100;
     /**
-     * The shared memory budgeted for each archive replay. A replay uses 48 MiB (three terms of 16 MiB), so a quarter
-     * of the shared memory remains for live streams and sessions.
+     * The shared memory budgeted for each archive replay. A replay uses 48 MiB (three terms of 16 MiB), so most
+     * replays need not go to disk.
      */
     private static final long SHARED_BYTES_PER_REPLAY = 64L << 20;
-    /** Clients that send with large terms share this fraction of the shared memory. */
-    private static final int LARGE_IMAGES_DIVISOR = 4;
     private static final int MIN_REPLAYS = 8;
     private static final int MAX_REPLAYS = 40;
     private static final int ERROR_BUFFER_LENGTH = 1024 * 1024;
@@ -99,6 +98,7 @@ final class NodeContexts implements StorageContext
     private final File aeronDir;
     private final File archiveDir;
     private final File clusterDir;
+    private final LogBufferAllocator buffers;
 
     NodeContexts(
         final NodeConfiguration configuration,
@@ -129,6 +129,7 @@ final class NodeContexts implements StorageContext
         aeronDir = new File(configuration.aeronDirectoryName());
         archiveDir = configuration.dataDir().resolve(ARCHIVE_FOLDER).toFile();
         clusterDir = configuration.dataDir().resolve(CLUSTER_FOLDER).toFile();
+        buffers = new LogBufferAllocator(aeronDir, configuration.dataDir().resolve(BUFFERS_FOLDER).toFile());
     }
 
     File archiveDir()
@@ -170,7 +171,7 @@ final class NodeContexts implements StorageContext
             .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10));
         final IdleStrategy idleStrategy =
             configuration.idleMode().strategy(() -> wakeupGroup.configure(context).sharedIdleStrategy());
-        return context
+        return buffers.install(context)
             .epochClock(SlewedClock.INSTANCE)
             .sharedIdleStrategy(setupResender.runWith(idleStrategy))
             // Dedicated threads can share one strategy, because all but backoff are stateless.
@@ -181,22 +182,11 @@ final class NodeContexts implements StorageContext
             .ipcTermBufferLength(IPC_TERM_LENGTH)
             .publicationTermBufferLength(PUBLICATION_TERM_LENGTH)
             .termBufferSparseFile(true)
-            .congestControlSupplier(new ImageMemoryLimiter(sharedMemoryBytes() / LARGE_IMAGES_DIVISOR))
             .spiesSimulateConnection(true)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramLengthFilter(
                 channel, dispatcher, status, ctx, wakeupGroup, new CanvassPositionLimiter(this::termEnd)))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);
-    }
-
-    private long sharedMemoryBytes()
-    {
-        File existing = aeronDir.getAbsoluteFile();
-        while (!existing.exists())
-        {
-            existing = existing.getParentFile();
-        }
-        return existing.getTotalSpace();
     }
 
     private boolean isDedicated()
@@ -219,7 +209,7 @@ final class NodeContexts implements StorageContext
     {
         final Archive.Context context = VerifyingReplayBuffer.install(new Archive.Context(), isDedicated());
         final ArchiveRequestGuard guard = new ArchiveRequestGuard(
-            ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), policies);
+            ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), policies, buffers);
         final Supplier<IdleStrategy> idleStrategy =
             () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
@@ -246,7 +236,7 @@ final class NodeContexts implements StorageContext
             .catalogFileSyncLevel(configuration.profile().fileSyncLevel())
             .recordingEventsEnabled(false)
             .segmentFileLength(SEGMENT_LENGTH)
-            .maxConcurrentReplays(maxReplays(sharedMemoryBytes()))
+            .maxConcurrentReplays(maxReplays(LogBufferAllocator.nearestExisting(aeronDir).getTotalSpace()))
             .connectTimeoutNs(archiveTimeoutNs())
             .errorBufferLength(ERROR_BUFFER_LENGTH)
             // Disables the archive's check for low disk space, because Aeron stops the node when that check rejects a
@@ -329,7 +319,8 @@ final class NodeContexts implements StorageContext
         final IngressFlowController flow = new IngressFlowController(
             new LogPositionReader(consensusModule)::appendedPosition,
             consensusModule.context().commitPositionCounter()::getPlain, appliedPosition, System::nanoTime);
-        ClientRequestInterceptor.install(consensusModule, flow, (ingress) -> new ProofFilter(suspects, ingress));
+        ClientRequestInterceptor.install(
+            consensusModule, flow, buffers, (ingress) -> new ProofFilter(suspects, ingress));
         consensusTasks.runAfterEachCycle(flow);
         wakeups.pollWhile(flow::hasHeld);
     }

@@ -16,9 +16,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class ReplyChannelFilterTest
 {
+    private final ReplyChannelFilter filter = new ReplyChannelFilter("0=h:2");
+
     @ParameterizedTest
     @CsvSource({
-        "udp?endpoint=h:1|term-length=64k|mtu=64|linger=0, udp?endpoint=h:1|linger=0",
+        "udp?endpoint=h:1|term-length=64k|mtu=64|linger=0, udp?endpoint=h:1|mtu=544|linger=0",
+        "udp?mtu=8k|channel-snd-ts-offset=reserved, udp?mtu=8k|channel-snd-ts-offset=reserved",
+        "udp?endpoint=h:1|mtu=1000|channel-snd-ts-offset=-32, udp?endpoint=h:1",
+        "udp?endpoint=h:1|mtu=64k, udp?endpoint=h:1",
         "udp?endpoint=h:1|term-length=2m|sparse=false, udp?endpoint=h:1",
         "udp?endpoint=h:1|linger=long, udp?endpoint=h:1",
         "udp?endpoint=h:1|linger=6s|so-sndbuf=1g|pub-wnd=1m|init-term-id=1, udp?endpoint=h:1",
@@ -27,8 +32,7 @@ class ReplyChannelFilterTest
         "ipc?term-length=1g, ipc"})
     void shouldKeepOnlyWhatAddressesTheClient(final String asked, final String granted)
     {
-        assertEquals(
-            ChannelUri.parse("aeron:" + granted), ChannelUri.parse(ReplyChannelFilter.filter("aeron:" + asked)));
+        assertEquals(ChannelUri.parse("aeron:" + granted), ChannelUri.parse(filter.filter("aeron:" + asked)));
     }
 
     @Test
@@ -41,7 +45,7 @@ class ReplyChannelFilterTest
             .putEncodedCredentials(new byte[3], 0, 3).clientInfo("firm").encodedLength();
 
         final SessionConnectRequestDecoder request = new SessionConnectRequestDecoder()
-            .wrapAndApplyHeader(ReplyChannelFilter.filterRequest(buffer, 32, length), 0, new MessageHeaderDecoder());
+            .wrapAndApplyHeader(filter.filterRequest(buffer, 32, length), 0, new MessageHeaderDecoder());
 
         assertEquals(List.of(7L, "aeron:udp?endpoint=h:1", 3, "firm"), List.of(
             request.correlationId(), request.responseChannel(), request.skipEncodedCredentials(),

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -32,10 +33,18 @@ final class NodeProcesses implements AutoCloseable
     private final Map<Integer, Process> nodes = new HashMap<>();
     private final Map<Integer, Integer> httpPorts = new HashMap<>();
     private final Path dir;
+    private final List<String> wrapper;
 
     /** @param dir receives the configurations and the logs. */
     NodeProcesses(final Path dir)
     {
+        this(dir, List.of());
+    }
+
+    /** @param wrapper a command that replaces itself with the one in its further arguments. */
+    NodeProcesses(final Path dir, final List<String> wrapper)
+    {
+        this.wrapper = wrapper;
         this.dir = dir;
     }
 
@@ -62,11 +71,11 @@ final class NodeProcesses implements AutoCloseable
         {
             properties.store(writer, null);
         }
-        final Process node = new ProcessBuilder(
+        final Process node = new ProcessBuilder(Stream.concat(wrapper.stream(), Stream.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-            "-XX:+UseSerialGC", "-Xmx256m", "-cp", classPath, ExchangeNode.class.getName(), file.toString())
+            "-XX:+UseSerialGC", "-Xmx256m", "-cp", classPath, ExchangeNode.class.getName(), file.toString())).toList())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(dir.resolve("node" + nodeId + ".log").toFile())).start();
         nodes.put(nodeId, node);
@@ -89,12 +98,17 @@ final class NodeProcesses implements AutoCloseable
     {
         Await.until(() -> "node " + nodeId + " is ready: " + log(nodeId), () ->
         {
-            assertTrue(nodes.get(nodeId).isAlive(), () -> "node " + nodeId + " runs: " + log(nodeId));
+            assertAlive(nodeId);
             return !read(nodeId, "/readyz").isEmpty();
         });
     }
 
-    private String log(final int nodeId)
+    void assertAlive(final int nodeId)
+    {
+        assertTrue(nodes.get(nodeId).isAlive(), () -> "node " + nodeId + " runs: " + log(nodeId));
+    }
+
+    String log(final int nodeId)
     {
         try
         {

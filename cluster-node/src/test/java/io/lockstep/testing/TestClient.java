@@ -1,5 +1,6 @@
 package io.lockstep.testing;
 
+import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.AdminRequestType;
@@ -32,6 +33,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TestClient implements AutoCloseable, EgressListener
 {
+    static final String SMALL_TERMS = "term-length=128k";
+
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RESEND_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -39,6 +42,7 @@ public final class TestClient implements AutoCloseable, EgressListener
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final String aeronDirectoryName;
     private final String ingressEndpoints;
+    private final String channelSettings;
     private final ChallengeResponse key;
     /** Null for a client that behaves as those of earlier releases. */
     private final ProofSigner signer;
@@ -52,10 +56,12 @@ public final class TestClient implements AutoCloseable, EgressListener
     TestClient(
         final String aeronDirectoryName,
         final String ingressEndpoints,
+        final String channelSettings,
         final String principalId,
         final byte[] secret,
         final ProofSigner signer)
     {
+        this.channelSettings = channelSettings;
         this.signer = signer;
         this.aeronDirectoryName = aeronDirectoryName;
         this.ingressEndpoints = ingressEndpoints;
@@ -75,9 +81,9 @@ public final class TestClient implements AutoCloseable, EgressListener
         {
             cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(aeronDirectoryName)
-                .ingressChannel("aeron:udp?term-length=128k")
+                .ingressChannel("aeron:udp?" + channelSettings)
                 .ingressEndpoints(ingressEndpoints)
-                .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=128k")
+                .egressChannel("aeron:udp?endpoint=127.0.0.1:0|" + channelSettings)
                 .credentialsSupplier(null == signer ? key : key.withProof(signer))
                 .egressListener(this)
                 .messageTimeoutNs(CONNECT_TIMEOUT_NS));
@@ -101,6 +107,12 @@ public final class TestClient implements AutoCloseable, EgressListener
     public long sessionId()
     {
         return cluster.clusterSessionId();
+    }
+
+    /** The publication of the current session. */
+    public Publication ingress()
+    {
+        return cluster.ingressPublication();
     }
 
     /**

@@ -461,19 +461,25 @@ public final class TestCluster implements AutoCloseable
      */
     public TestClient connect(final String principalId)
     {
-        return connect(principalId, null);
+        return connect(principalId, TestClient.SMALL_TERMS);
+    }
+
+    /** @param channelSettings Aeron's parameters of both the ingress and the egress channel. */
+    public TestClient connect(final String principalId, final String channelSettings)
+    {
+        return connect(principalId, channelSettings, null);
     }
 
     /** As {@link #connect}, with proof of sender. The cluster must have feature level 7. */
     public TestClient connectWithProof(final String principalId)
     {
-        return connect(principalId, new ProofSigner());
+        return connect(principalId, TestClient.SMALL_TERMS, new ProofSigner());
     }
 
-    private TestClient connect(final String principalId, final ProofSigner signer)
+    private TestClient connect(final String principalId, final String channelSettings, final ProofSigner signer)
     {
-        final TestClient client = new TestClient(
-            clientAeronDirectoryName(), ingressEndpoints(), principalId, TestPrincipals.secret(principalId), signer);
+        final TestClient client = new TestClient(clientAeronDirectoryName(), ingressEndpoints(), channelSettings,
+            principalId, TestPrincipals.secret(principalId), signer);
         clients.add(client);
         return client;
     }
