@@ -14,8 +14,8 @@ import java.util.Arrays;
  * <p>
  * Maintaining these two hash tables costs two cache misses when an order opens and two when it closes. A client seldom
  * needs the tables if its client order ids increase and it cancels by order id. An account is therefore indexed lazily,
- * from its first look-up until its last open order closes. Results are the same whether or not the account was indexed
- * before.
+ * from its first look-up among open orders until the last one closes. Results are the same whether or not the account
+ * was indexed before.
  * <p>
  * The count is needed when an account nears an instrument's open order limit, and for planning fills with self-trade
  * prevention.
@@ -76,6 +76,10 @@ final class OpenOrderIndex
     /** Returns the account's open order with this client order id, or 0. */
     int find(final Account account, final RequestId clientOrderId, final int idHash)
     {
+        if (0 == account.openOrderCount())
+        {
+            return Order.NONE;
+        }
         index(account);
         final long slotHash = slotHash(idHash);
         for (int slot = byClientId.first(slotHash); HashIndex.MISSING != slot; slot = byClientId.next(slotHash, slot))

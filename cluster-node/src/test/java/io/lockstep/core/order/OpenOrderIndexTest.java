@@ -72,6 +72,13 @@ class OpenOrderIndexTest
     }
 
     @Test
+    void shouldNotIndexAnAccountWithoutOpenOrders()
+    {
+        assertEquals(Order.NONE, registry.open(account(0), id.set("unknown")));
+        assertFalse(account(0).isIndexed());
+    }
+
+    @Test
     void shouldAnswerAsAListDoes()
     {
         final long seed = Long.getLong("lockstep.seed", 1);
