@@ -157,14 +157,10 @@ public final class ClosedOrders
         }
         else
         {
-            lastKept.at(account.firstKeptOrder());
-            for (int i = 1; i < keptCount; i++)
-            {
-                lastKept.at(lastKept.next());
-            }
-            lastKept.next(ref);
+            lastKept.at(account.lastKeptOrder()).next(ref);
             account.keptOrders(account.firstKeptOrder(), keptCount + 1);
         }
+        account.onOrderKept(ref, oldest.clientOrderId());
     }
 
     /** Prefetches the cache line where the search for a client order id starts. */
@@ -197,6 +193,10 @@ public final class ClosedOrders
     private Order findKept(final int accountIndex, final RequestId id)
     {
         final Account account = ubs.accountAt(accountIndex);
+        if (!account.mayHaveKept(id))
+        {
+            return null;
+        }
         int found = Order.NONE;
         kept.at(account.firstKeptOrder());
         for (int left = account.keptOrderCount(); left > 0; left--)

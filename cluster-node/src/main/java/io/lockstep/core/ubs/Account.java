@@ -3,6 +3,8 @@ package io.lockstep.core.ubs;
 import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.memory.OffHeapRecord;
 import io.lockstep.core.types.AccountStatus;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 
@@ -39,10 +41,19 @@ public final class Account extends OffHeapRecord
     private static final int SPAN = 4;
     private static final int ORDERS_IN_SPAN = 8;
 
+    private static final int LAST_KEPT_ORDER = 100;
+    /** One byte of the hashed client order id of each of the last eight kept orders. */
+    private static final int KEPT_ID_TAGS = 104;
+    private static final long EVERY_BYTE = 0x0101_0101_0101_0101L;
     private static final int INDEXED = 1 << 8;
     private static final int ACTIVE = AccountStatus.ACTIVE.code();
 
     private int accountIndex;
+
+    static
+    {
+        Invariants.require(ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT <= Long.BYTES, "each kept order has a tag");
+    }
 
     Account(final OffHeapMemory memory)
     {
@@ -71,6 +82,8 @@ public final class Account extends OffHeapRecord
         putInt(LATEST_BALANCE, UBSCore.NO_BALANCE);
         putInt(FIRST_KEPT_ORDER, 0);
         putInt(KEPT_ORDER_COUNT, 0);
+        putInt(LAST_KEPT_ORDER, 0);
+        putLong(KEPT_ID_TAGS, 0);
         for (int span = 0; span < ORDER_RATE_COUNT; span++)
         {
             orderLimit(span, EXCHANGE_WIDE);
@@ -257,6 +270,37 @@ public final class Account extends OffHeapRecord
     {
         putInt(FIRST_KEPT_ORDER, firstOrder);
         putInt(KEPT_ORDER_COUNT, count);
+    }
+
+    /** Returns the latest kept order. Valid only while there is one. */
+    public int lastKeptOrder()
+    {
+        return getInt(LAST_KEPT_ORDER);
+    }
+
+    /** Records the latest kept order, also for {@link #mayHaveKept}. */
+    public void onOrderKept(final int order, final RequestId clientOrderId)
+    {
+        putInt(LAST_KEPT_ORDER, order);
+        putLong(KEPT_ID_TAGS, getLong(KEPT_ID_TAGS) << Byte.SIZE | tag(clientOrderId));
+    }
+
+    /** Returns false if no kept order has this id. That saves reading them, which is a cache miss for each. */
+    public boolean mayHaveKept(final RequestId clientOrderId)
+    {
+        if (0 == keptOrderCount())
+        {
+            return false;
+        }
+        // A byte of the difference is 0 where a tag matches.
+        final long difference = getLong(KEPT_ID_TAGS) ^ tag(clientOrderId) * EVERY_BYTE;
+        return 0 != (difference - EVERY_BYTE & ~difference & EVERY_BYTE << 7);
+    }
+
+    /** It needs no salt, because a collision costs only the reads of the account's few kept orders. */
+    private static long tag(final RequestId clientOrderId)
+    {
+        return clientOrderId.hash(0) & 0xFF;
     }
 
     /**

@@ -6,6 +6,7 @@ import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.core.ubs.Account;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -57,8 +58,32 @@ class ClosedOrdersTest
             {
                 check(Math.floorMod(count - ExchangeLimits.MAX_CLOSED_ORDERS + i, count), count);
             }
+            // Too few are kept beyond the window for a random pick to meet them.
+            for (int index = 0; index < count - ExchangeLimits.MAX_CLOSED_ORDERS; index++)
+            {
+                if (isRemembered(index, count))
+                {
+                    check(index, count);
+                }
+            }
             checkForgotten(count);
         }
+    }
+
+    @Test
+    void shouldKnowTheIdsOfAFullListOfKeptOrdersAndFewOthers()
+    {
+        final Account account = samples.ubs.accountAt(0);
+        account.keptOrders(Order.NONE, ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT);
+        int falsePositives = 0;
+        for (int index = 0; index < CHECKED; index++)
+        {
+            falsePositives += account.mayHaveKept(clientId(index)) ? 1 : 0;
+            account.onOrderKept(Order.NONE, clientId(index));
+            final int oldest = Math.max(0, index + 1 - ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT);
+            assertTrue(account.mayHaveKept(clientId(oldest)) && account.mayHaveKept(clientId(index)), "id " + index);
+        }
+        assertTrue(falsePositives < CHECKED / 20, falsePositives + " new ids would read the kept orders");
     }
 
     /** The higher its number, the fewer orders an account has: of the last, the window has fewer than it always may. */
