@@ -13,8 +13,8 @@ import io.lockstep.core.ubs.UBSCore;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
 /**
- * Prefetches the records that upcoming commands will read; see {@link BookPrefetcher}. Announce the commands and call
- * {@link #read} before applying them.
+ * Prefetches the records that upcoming commands will read; see {@link BookPrefetcher} and {@link AccountPrefetcher}.
+ * Announce the commands and call {@link #read} before applying them.
  * <p>
  * Prefetching changes no state, so announced commands may be invalid, never arrive, or differ between nodes.
  * Single-threaded; allocates nothing.
@@ -30,23 +30,16 @@ public final class CommandPrefetcher
     private final ExchangeState state;
     private final UBSCore ubs;
     private final OrderRegistry registry;
+    private final AccountPrefetcher accounts;
     private final BookPrefetcher books;
     private final Order order;
-
-    /** Per announced new order: its account index, its client order id hash and its instrument's assets. */
-    private final int[] accounts = new int[MAX_COMMANDS];
-    private final int[] idHashes = new int[MAX_COMMANDS];
-    private final int[] baseAssetIds = new int[MAX_COMMANDS];
-    private final int[] quoteAssetIds = new int[MAX_COMMANDS];
-    private int newOrderCount;
-    /** Keeps the JIT compiler from eliminating the prefetching reads. */
-    private long sum;
 
     CommandPrefetcher(final ExchangeState state)
     {
         this.state = state;
         ubs = state.ubs;
         registry = state.orders;
+        accounts = new AccountPrefetcher(state);
         books = new BookPrefetcher(state.books, state.memory, registry.openById(), ubs);
         order = state.memory.newView();
     }
@@ -69,7 +62,7 @@ public final class CommandPrefetcher
         final Instrument instrument = state.referenceData.instrument(instrumentId);
         if (null != instrument)
         {
-            addNewOrder(accountId, clientOrderId, instrument);
+            accounts.onNewOrder(accountId, clientOrderId, instrument);
         }
     }
 
@@ -79,19 +72,9 @@ public final class CommandPrefetcher
         final Instrument instrument = state.referenceData.instrument(command.instrumentId);
         if (null != instrument && null != command.side)
         {
-            addNewOrder(command.accountId, command.clientOrderId, instrument);
+            accounts.onNewOrder(command.accountId, command.clientOrderId, instrument);
             books.onArrival(command.instrumentId, command.side, command.price / instrument.tickSize());
         }
-    }
-
-    private void addNewOrder(final long accountId, final RequestId clientOrderId, final Instrument instrument)
-    {
-        // Account index 0 stands in for an unknown account. The revenue account has that index from genesis on.
-        accounts[newOrderCount] = Math.max(0, ubs.peekAccount(accountId));
-        idHashes[newOrderCount] = registry.idHash(accountId, clientOrderId);
-        baseAssetIds[newOrderCount] = instrument.baseAssetId();
-        quoteAssetIds[newOrderCount] = instrument.quoteAssetId();
-        newOrderCount++;
     }
 
     /** Announces that an order will be cancelled or amended. */
@@ -119,7 +102,7 @@ public final class CommandPrefetcher
         final Instrument instrument = state.referenceData.instrument(command.target.instrumentId);
         if (null != instrument)
         {
-            addNewOrder(command.replacement.accountId, command.replacement.clientOrderId, instrument);
+            accounts.onNewOrder(command.replacement.accountId, command.replacement.clientOrderId, instrument);
             books.onReplace(
                 orderId(command.target), instrument.instrumentId(), command.replacement.price / instrument.tickSize());
         }
@@ -134,19 +117,7 @@ public final class CommandPrefetcher
     /** Prefetches for all announced commands. */
     public void read()
     {
-        long read = 0;
-        for (int i = 0; i < newOrderCount; i++)
-        {
-            read += order.at(ubs.accountAt(accounts[i]).lastOrder()).cumLots() +
-                ubs.available(ubs.peekBalance(accounts[i], baseAssetIds[i])) +
-                ubs.available(ubs.peekBalance(accounts[i], quoteAssetIds[i]));
-            if (ubs.accountAt(accounts[i]).isIndexed())
-            {
-                read += registry.peekId(idHashes[i]);
-            }
-        }
-        sum += read;
-        newOrderCount = 0;
+        accounts.read();
         books.read();
     }
 }

@@ -117,13 +117,7 @@ final class ClosedOrderIdFilter
         return mightContain(idHash) ? group.latest(chain(spread(idHash))) : 0;
     }
 
-    /** Prefetches the cache line that {@link #mightContain} will read. */
-    long peek(final int idHash)
-    {
-        return group(spread(idHash)).firstFilter();
-    }
-
-    /** Prefetches the cache lines that {@link #add} will change. Overwrites {@code scratch}. */
+    /** Prefetches the cache lines of these ids. Overwrites {@code scratch}. */
     void prefetch(final int[] idHashes, final int count, final int[] scratch)
     {
         for (int i = 0; i < count; i++)
@@ -162,13 +156,8 @@ final class ClosedOrderIdFilter
 
         boolean isInFilters(final long bits)
         {
-            return (firstFilter() & bits) == bits || (getLong(8) & bits) == bits ||
+            return (getLong(0) & bits) == bits || (getLong(8) & bits) == bits ||
                 (getLong(16) & bits) == bits || (getLong(24) & bits) == bits;
-        }
-
-        long firstFilter()
-        {
-            return getLong(0);
         }
 
         int latest(final int chain)

@@ -163,10 +163,10 @@ public final class ClosedOrders
         account.onOrderKept(ref, oldest.clientOrderId());
     }
 
-    /** Prefetches the cache line where the search for a client order id starts. */
-    long peekId(final int idHash)
+    /** Prefetches the cache lines where the searches for client order ids start. Overwrites the hashes. */
+    public void prefetchIds(final int[] idHashes, final int count)
     {
-        return idFilter.peek(idHash);
+        idFilter.prefetch(idHashes, count, idHashes);
     }
 
     /** Returns the account's closed order with this client order id, or null. Valid until the next call. */

@@ -104,15 +104,6 @@ public final class OrderRegistry
     }
 
     /**
-     * Prefetches for the duplicate check of a client order id. The caller must consume the result, or the JIT compiler
-     * eliminates the reads.
-     */
-    public long peekId(final int idHash)
-    {
-        return index.peek(idHash) + closed.peekId(idHash);
-    }
-
-    /**
      * Returns the account's open or closed order with this valid client order id, or null. The flyweight is valid until
      * the next call.
      */

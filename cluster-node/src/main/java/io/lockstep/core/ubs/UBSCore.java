@@ -156,6 +156,12 @@ public final class UBSCore
         accounts.prefetch(accountIndexes, count, Account.LENGTH);
     }
 
+    /** Loads the cache line of each balance. Wrong handles are harmless. */
+    public void prefetchBalances(final int[] balanceHandles, final int count)
+    {
+        balances.prefetch(balanceHandles, count, Balance.LENGTH);
+    }
+
     private static long owner(final int accountIndex, final int assetId)
     {
         return (long)accountIndex << ASSET_BITS | assetId;

@@ -14,9 +14,9 @@ import org.agrona.DirectBuffer;
 import static io.lockstep.core.CommandPrefetcher.MAX_COMMANDS;
 
 /**
- * Reads what the next commands of a batch will need: their verdicts' buckets, accounts and balances. The reads are
- * independent, so their cache misses overlap. No state or event depends on the values read, but deduplication reuses
- * each {@link #blockHash}. Allocates nothing.
+ * Reads what the next commands of a batch will need: their verdicts' buckets, the verdicts that they evict, accounts
+ * and balances. The reads are independent, so their cache misses overlap. No state or event depends on the values read,
+ * but deduplication reuses each {@link #blockHash}. Allocates nothing.
  */
 final class BatchPrefetcher
 {
@@ -69,7 +69,11 @@ final class BatchPrefetcher
         {
             read += logs[i].peek(keys[i]);
         }
-        sum += read;
+        for (int i = 0; i < keyCount; i++)
+        {
+            read += logs[i].peekLatest(keys[i]);
+        }
+        sum += read + verdicts.requests.peekOldest(keyCount) + verdicts.commands.peekOldest(keyCount);
         keyCount = 0;
         records.read();
     }

@@ -91,8 +91,7 @@ public final class VerdictLog
     /** Reads the latest verdict with this key. Returns false if there is none or its digest differs. */
     public boolean find(final long key, final long digest, final Verdict found)
     {
-        final long entry = head == tail ? 0 : buckets.getLong(bucket(key));
-        long position = 0 == (filterBits(key) & ~entry) ? entry >>> FILTER_BITS : 0;
+        long position = latest(key);
         while (position >= head && records.at(position).key() != key)
         {
             position = records.previous();
@@ -105,10 +104,35 @@ public final class VerdictLog
         return true;
     }
 
+    /** The start of the key's chain, or 0 if the filter shows that the chain lacks the key. */
+    private long latest(final long key)
+    {
+        final long entry = head == tail ? 0 : buckets.getLong(bucket(key));
+        return 0 == (filterBits(key) & ~entry) ? entry >>> FILTER_BITS : 0;
+    }
+
     /** Reads the key's bucket, so that it is in the cache for {@link #find}. The result means nothing. */
     public long peek(final long key)
     {
         return null == buckets ? 0 : buckets.getLong(bucket(key));
+    }
+
+    /** After {@link #peek}: reads the verdict with which {@link #find} begins, if it must read any. */
+    public long peekLatest(final long key)
+    {
+        final long position = latest(key);
+        return position < head ? 0 : records.at(position).key();
+    }
+
+    /** Reads the verdicts that this many new ones evict, or that expire next. The result means nothing. */
+    public long peekOldest(final int count)
+    {
+        long read = 0;
+        for (int place = 0, end = Math.min(count + 1, size()); place < end; place++)
+        {
+            read += records.at(head + place).key() + records.clusterTimeNs();
+        }
+        return read;
     }
 
     /** @param place the index from the oldest verdict, which is 0. */
