@@ -73,7 +73,7 @@ public final class CommandPrefetcher
         if (null != instrument && null != command.side)
         {
             accounts.onNewOrder(command.accountId, command.clientOrderId, instrument);
-            books.onArrival(command.instrumentId, command.side, command.price / instrument.tickSize());
+            books.onArrival(command.instrumentId, command.side, instrument.ticks(command.price));
         }
     }
 
@@ -89,7 +89,7 @@ public final class CommandPrefetcher
         final Instrument instrument = state.referenceData.instrument(target.instrumentId);
         if (null != instrument)
         {
-            books.onMove(orderId(target), target.instrumentId, price / instrument.tickSize());
+            books.onMove(orderId(target), target.instrumentId, instrument.ticks(price));
         }
     }
 
@@ -104,7 +104,7 @@ public final class CommandPrefetcher
         {
             accounts.onNewOrder(command.replacement.accountId, command.replacement.clientOrderId, instrument);
             books.onReplace(
-                orderId(command.target), instrument.instrumentId(), command.replacement.price / instrument.tickSize());
+                orderId(command.target), instrument.instrumentId(), instrument.ticks(command.replacement.price));
         }
     }
 

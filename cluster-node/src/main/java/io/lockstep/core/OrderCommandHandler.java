@@ -408,7 +408,7 @@ final class OrderCommandHandler
             }
             return outcome.duplicate().withOrderState(target);
         }
-        final long priceTicks = command.price / instrument.tickSize();
+        final long priceTicks = instrument.ticks(command.price);
         final long addedAmount = Side.SELL == target.side() ? 0 : OrderRules.heldFor(
             instrument, Side.BUY, target.leavesLots(), priceTicks) - target.heldAmount();
         final RejectCode code = checkMove(command, instrument, priceTicks, addedAmount);
@@ -496,7 +496,7 @@ final class OrderCommandHandler
         {
             return reject(code, command.target);
         }
-        final long reducedLots = target.quantityLots() - command.quantity / target.instrument().lotSize();
+        final long reducedLots = target.quantityLots() - target.instrument().lots(command.quantity);
         if (0 == reducedLots)
         {
             return outcome.duplicate().withOrderState(target);
@@ -590,7 +590,7 @@ final class OrderCommandHandler
         {
             return RejectCode.INVALID_QUANTITY;
         }
-        final long lots = quantity / instrument.lotSize();
+        final long lots = instrument.lots(quantity);
         if (instrument.quantity(lots) != quantity)
         {
             return RejectCode.QUANTITY_NOT_ON_LOT;

@@ -110,7 +110,7 @@ final class OrderRules
     private RejectCode checkSmallRest(final PlaceOrder command, final OrderDraft draft)
     {
         final Instrument instrument = draft.instrument;
-        final long totalLots = draft.quantityLots + command.creditedQuantity() / instrument.lotSize();
+        final long totalLots = draft.quantityLots + instrument.lots(command.creditedQuantity());
         final long total = Quantities.multiply(draft.priceTicks, totalLots, instrument.quotePerTickLot());
         draft.holdAmount = holdAmount(draft, notional(draft));
         return total >= 0 && total < instrument.definition().minNotional() ? RejectCode.BELOW_MIN_NOTIONAL :
@@ -139,7 +139,7 @@ final class OrderRules
         if (RejectCode.PRICE_OUTSIDE_BAND == code)
         {
             // The price band is checked at activation, because it moves until then.
-            draft.priceTicks = command.price / draft.instrument.tickSize();
+            draft.priceTicks = draft.instrument.ticks(command.price);
             code = RejectCode.NONE;
         }
         code = RejectCode.NONE == code ? checkQuantities(command, draft) : code;
@@ -204,7 +204,7 @@ final class OrderRules
         draft.limitTicks = edgeTicks(instrument, draft.side);
         if (NULL_VALUE != command.price)
         {
-            final long priceTicks = command.price / instrument.tickSize();
+            final long priceTicks = instrument.ticks(command.price);
             final RejectCode code = isConditional ? checkPrice(command.price, priceTicks, instrument) :
                 checkLimitPrice(command.price, priceTicks, instrument);
             if (RejectCode.NONE != code)
@@ -216,7 +216,7 @@ final class OrderRules
         }
         if (isConditional)
         {
-            draft.stopTicks = command.stopPrice / instrument.tickSize();
+            draft.stopTicks = instrument.ticks(command.stopPrice);
             return checkPrice(command.stopPrice, draft.stopTicks, instrument);
         }
         return RejectCode.NONE;
@@ -277,7 +277,7 @@ final class OrderRules
             {
                 return RejectCode.INVALID_QUANTITY;
             }
-            draft.quantityLots = quantity / draft.instrument.lotSize();
+            draft.quantityLots = draft.instrument.lots(quantity);
             if (draft.instrument.quantity(draft.quantityLots) != quantity)
             {
                 return RejectCode.QUANTITY_NOT_ON_LOT;
@@ -292,7 +292,7 @@ final class OrderRules
             {
                 return RejectCode.INVALID_QUANTITY;
             }
-            draft.displayLots = display / draft.instrument.lotSize();
+            draft.displayLots = draft.instrument.lots(display);
             if (draft.instrument.quantity(draft.displayLots) != display)
             {
                 return RejectCode.QUANTITY_NOT_ON_LOT;

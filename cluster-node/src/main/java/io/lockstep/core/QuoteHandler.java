@@ -268,7 +268,7 @@ final class QuoteHandler
             if (side == level.side)
             {
                 leftAmount -= OrderRules.heldFor(
-                    instrument, side, level.quantity / instrument.lotSize(), level.price / instrument.tickSize());
+                    instrument, side, instrument.lots(level.quantity), instrument.ticks(level.price));
             }
         }
         return leftAmount >= 0;
@@ -292,7 +292,7 @@ final class QuoteHandler
                 }
                 else
                 {
-                    keep(command, command.levels[level].quantity / draft.instrument.lotSize());
+                    keep(command, draft.instrument.lots(command.levels[level].quantity));
                 }
             }
         }

@@ -138,7 +138,7 @@ final class QuoteSet
     /** Whether the quote has this open quantity, or may be reduced to it. */
     private boolean fits(final long quantity)
     {
-        final long lots = quantity / order.instrument().lotSize();
+        final long lots = order.instrument().lots(quantity);
         if (lots <= 0 || lots > order.leavesLots() || order.instrument().quantity(lots) != quantity)
         {
             return false;

@@ -26,6 +26,8 @@ public final class Instrument
     private int stepsIndex;
     private long tickSize;
     private long lotSize;
+    private StepDivider tickDivider;
+    private StepDivider lotDivider;
     private long quotePerTickLot;
     private long basePerLot;
     private long minPriceTicks;
@@ -68,6 +70,8 @@ public final class Instrument
         stepsIndex = indexOf(definition.steps());
         tickSize = definition.tickSize();
         lotSize = definition.lotSize();
+        tickDivider = new StepDivider(tickSize);
+        lotDivider = new StepDivider(lotSize);
         minPriceTicks = definition.minPrice() / tickSize;
         maxPriceTicks = definition.maxPrice() / tickSize;
         minQuantityLots = definition.minQuantity() / lotSize;
@@ -382,6 +386,18 @@ public final class Instrument
             // The sum of price and distance could overflow, so the comparison subtracts.
             highestBandTicks = distanceTicks < maxPriceTicks - priceTicks ? priceTicks + distanceTicks : maxPriceTicks;
         }
+    }
+
+    /** Converts a price's mantissa to ticks, rounding towards zero. */
+    public long ticks(final long price)
+    {
+        return tickDivider.divide(price);
+    }
+
+    /** Converts a quantity's mantissa to lots, rounding towards zero. */
+    public long lots(final long quantity)
+    {
+        return lotDivider.divide(quantity);
     }
 
     public long price(final long priceTicks)

@@ -1,0 +1,43 @@
+package io.lockstep.core.instrument;
+
+/**
+ * Divides by a tick size or a lot size. A 64-bit division takes up to 90 cycles on Intel's processors before Ice Lake.
+ * A valid price or quantity is a multiple of its step, so a multiplication by the step's modular inverse gives the same
+ * quotient. Immutable.
+ */
+final class StepDivider
+{
+    private final long step;
+    private final int trailingZeros;
+    /** Of the step's odd part. */
+    private final long inverse;
+    private final long maxQuotient;
+
+    /** @param step must be positive. */
+    StepDivider(final long step)
+    {
+        this.step = step;
+        trailingZeros = Long.numberOfTrailingZeros(step);
+        inverse = inverseOf(step >>> trailingZeros);
+        maxQuotient = Long.MAX_VALUE / step;
+    }
+
+    /** Newton's method, modulo 2^64. Each round doubles the number of correct bits. */
+    private static long inverseOf(final long odd)
+    {
+        long inverse = odd;
+        while (1 != inverse * odd)
+        {
+            inverse *= 2 - inverse * odd;
+        }
+        return inverse;
+    }
+
+    /** Returns {@code value / step}, for any value. */
+    long divide(final long value)
+    {
+        // The rotation moves a remainder of the step's even part to the top, where it fails the test.
+        final long quotient = Long.rotateRight(value * inverse, trailingZeros);
+        return quotient >= 0 && quotient <= maxQuotient ? quotient : value / step;
+    }
+}
