@@ -5,6 +5,7 @@ import io.lockstep.core.types.Name;
 import io.lockstep.core.types.RequestId;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.UnsafeApi;
 
 import java.nio.ByteOrder;
 
@@ -34,6 +35,16 @@ public final class AsciiFields
         buffer.putLong(index + 16, id.word2(), ORDER);
         buffer.putLong(index + 24, id.word3(), ORDER);
         buffer.putInt(index + 32, id.word4(), ORDER);
+    }
+
+    /** Writes an id off-heap, without bounds checks. */
+    public static void put(final long address, final RequestId id)
+    {
+        UnsafeApi.putLongUnaligned(null, address, id.word0(), false);
+        UnsafeApi.putLongUnaligned(null, address + 8, id.word1(), false);
+        UnsafeApi.putLongUnaligned(null, address + 16, id.word2(), false);
+        UnsafeApi.putLongUnaligned(null, address + 24, id.word3(), false);
+        UnsafeApi.putIntUnaligned(null, address + 32, id.word4(), false);
     }
 
     public static void get(final DirectBuffer buffer, final int index, final Name name)

@@ -51,10 +51,10 @@ import io.lockstep.service.verdict.Verdict;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
+import static org.agrona.UnsafeApi.putByte;
 import static org.agrona.UnsafeApi.putInt;
 import static org.agrona.UnsafeApi.putLong;
 
@@ -74,8 +74,6 @@ import static org.agrona.UnsafeApi.putLong;
  */
 public final class ExecutionReportPublisher implements ExchangeEvents
 {
-    private static final int CORRELATION_ID_OFFSET =
-        MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.correlationIdEncodingOffset();
     private static final int LAST_OF_COMMAND_OFFSET =
         MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.lastOfCommandEncodingOffset();
     private static final int CLOSE_REASON_OFFSET =
@@ -86,14 +84,13 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     /** A follower encodes and drops the reports of one command in this many, so that it is warm when it leads. */
     private static final int FOLLOWER_SAMPLE_INTERVAL = 17;
 
-    private final ExecutionReportEncoder report = new ExecutionReportEncoder();
-    /** Off-heap, because C1 checks the array type on each copy from the heap. */
-    private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
-    private final UnsafeBuffer keptBack = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
     private final CommandContext command;
     private final ConnectedSessions sessions;
     private final EventPublisher eventPublisher;
     private final Egress egress;
+    /** The report that is being encoded, and the one that is held back. They swap, which saves a copy. */
+    private UnsafeBuffer buffer = newReport();
+    private UnsafeBuffer keptBack = newReport();
     private ConnectedSession commander;
     private long commandOrderId;
     private long lastCommandOrderId;
@@ -118,7 +115,14 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         this.sessions = sessions;
         this.eventPublisher = eventPublisher;
         this.egress = egress;
-        report.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).duplicate(Bool.FALSE);
+    }
+
+    /** Off-heap, because C1 checks the array type on each copy from the heap. */
+    private static UnsafeBuffer newReport()
+    {
+        final UnsafeBuffer report = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
+        new ExecutionReportEncoder().wrapAndApplyHeader(report, 0, new MessageHeaderEncoder()).duplicate(Bool.FALSE);
+        return report;
     }
 
     /** Creates the router for queries about the reports of this publisher's sessions. */
@@ -230,7 +234,6 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         if (isEncoding)
         {
             encode(order, accountSeq, ExecType.NEW, order.status());
-            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
             route(order);
         }
     }
@@ -256,7 +259,6 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         if (isEncoding)
         {
             encode(order, accountSeq, isReplacement ? ExecType.REPLACED : ExecType.NEW, order.status());
-            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
             route(order);
         }
     }
@@ -281,8 +283,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         {
             final ExecType execType = OrderStatus.CANCELED == status ? ExecType.CANCELED : ExecType.EXPIRED;
             encode(order, accountSeq, execType, status);
-            report.leavesQuantity(0)
-                .closeReason(io.lockstep.sbe.common.CloseReason.get((short)reason.reported().code()));
+            putLong(body() + ExecutionReportEncoder.leavesQuantityEncodingOffset(), 0);
+            buffer.putByte(CLOSE_REASON_OFFSET, (byte)reason.reported().code());
             route(order);
             if (isKeptBack && keptBackOrderId == order.orderId())
             {
@@ -308,10 +310,9 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         if (isEncoding)
         {
             encode(order, accountSeq, ExecType.REPLACED, order.status());
-            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
             if (CloseReason.SELF_TRADE == reason)
             {
-                report.closeReason(io.lockstep.sbe.common.CloseReason.SELF_TRADE);
+                buffer.putByte(CLOSE_REASON_OFFSET, (byte)reason.code());
             }
             route(order);
         }
@@ -325,7 +326,6 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         if (isEncoding)
         {
             encode(order, accountSeq, ExecType.REPLACED, OrderStatus.NEW);
-            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
             route(order);
         }
     }
@@ -338,7 +338,6 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         if (isEncoding)
         {
             encode(order, accountSeq, ExecType.REPLACED, order.status());
-            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
             route(order);
         }
     }
@@ -349,7 +348,6 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         if (isEncoding)
         {
             encode(order, accountSeq, ExecType.TRIGGERED, order.status());
-            report.leavesQuantity(order.instrument().quantity(order.leavesLots()));
             route(order);
         }
     }
@@ -375,15 +373,22 @@ public final class ExecutionReportPublisher implements ExchangeEvents
             isBuyer ? trade.buyerAccountSeq() : trade.sellerAccountSeq(),
             ExecType.TRADE,
             0 == order.leavesLots() ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED);
-        report
-            .tradeId(trade.tradeId())
-            .lastPrice(instrument.price(trade.priceTicks()))
-            .lastQuantity(instrument.quantity(trade.lots()))
-            .lastQuoteAmount(trade.quoteAmount())
-            .leavesQuantity(instrument.quantity(order.leavesLots()))
-            .feeAmount(isBuyer ? trade.buyerFee() : trade.sellerFee())
-            .feeAssetId(isBuyer ? instrument.baseAssetId() : instrument.quoteAssetId())
-            .isMaker(order.side() == trade.takerSide() ? Bool.FALSE : Bool.TRUE);
+        final long body = body();
+        putLong(body + ExecutionReportEncoder.tradeIdEncodingOffset(), trade.tradeId());
+        putLong(body + ExecutionReportEncoder.lastPriceEncodingOffset(), instrument.price(trade.priceTicks()));
+        putLong(body + ExecutionReportEncoder.lastQuantityEncodingOffset(), instrument.quantity(trade.lots()));
+        putLong(body + ExecutionReportEncoder.lastQuoteAmountEncodingOffset(), trade.quoteAmount());
+        putLong(body + ExecutionReportEncoder.feeAmountEncodingOffset(),
+            isBuyer ? trade.buyerFee() : trade.sellerFee());
+        putInt(body + ExecutionReportEncoder.feeAssetIdEncodingOffset(), instrument.receiveAssetId(order.side()));
+        final Bool isMaker = order.side() == trade.takerSide() ? Bool.FALSE : Bool.TRUE;
+        putByte(body + ExecutionReportEncoder.isMakerEncodingOffset(), (byte)isMaker.value());
+    }
+
+    /** The address of the first field of the report that is being encoded. */
+    private long body()
+    {
+        return buffer.addressOffset() + MessageHeaderEncoder.ENCODED_LENGTH;
     }
 
     /** Writes the fields directly, because the generated setters would check the bounds of each. */
@@ -391,7 +396,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         final Order order, final long accountSeq, final ExecType execType, final OrderStatus status)
     {
         final Instrument instrument = order.instrument();
-        final long body = buffer.addressOffset() + MessageHeaderEncoder.ENCODED_LENGTH;
+        final long body = body();
         putLong(body + ExecutionReportEncoder.correlationIdEncodingOffset(), NULL_VALUE);
         putLong(body + ExecutionReportEncoder.eventSeqEncodingOffset(), eventPublisher.eventSeq());
         putLong(body + ExecutionReportEncoder.accountSeqEncodingOffset(), accountSeq);
@@ -409,6 +414,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         putLong(body + ExecutionReportEncoder.lastQuoteAmountEncodingOffset(), NULL_VALUE);
         putLong(body + ExecutionReportEncoder.cumQuantityEncodingOffset(), instrument.quantity(order.cumLots()));
         putLong(body + ExecutionReportEncoder.cumQuoteAmountEncodingOffset(), order.cumQuoteAmount());
+        putLong(body + ExecutionReportEncoder.leavesQuantityEncodingOffset(), instrument.quantity(order.leavesLots()));
         putLong(body + ExecutionReportEncoder.feeAmountEncodingOffset(), NULL_VALUE);
         putInt(body + ExecutionReportEncoder.instrumentIdEncodingOffset(), instrument.instrumentId());
         putInt(body + ExecutionReportEncoder.feeAssetIdEncodingOffset(), ExecutionReportEncoder.feeAssetIdNullValue());
@@ -416,10 +422,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         putLong(body + ExecutionReportEncoder.sideEncodingOffset(), order.side().code() |
             order.orderType().code() << 8 | order.timeInForce().code() << 16 | (long)execType.value() << 24 |
             (long)status.code() << 32);
-        AsciiFields.put(
-            buffer,
-            MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.clientOrderIdEncodingOffset(),
-            order.clientOrderId());
+        AsciiFields.put(body + ExecutionReportEncoder.clientOrderIdEncodingOffset(), order.clientOrderId());
     }
 
     private void route(final Order order)
@@ -430,19 +433,11 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     /** Holds the report back for the command's sender, and sends it to the account's other trader sessions. */
     private void route(final Order order, final boolean isTakerFill)
     {
-        if (null != commander &&
-            (isOfCommand(order.orderId()) || commander.principal().tradesFor(order.accountId())))
+        final boolean isReply = null != commander &&
+            (isOfCommand(order.orderId()) || commander.principal().tradesFor(order.accountId()));
+        if (isReply && !isKeptBackDispensable(order, isTakerFill))
         {
-            if (!isKeptBackDispensable(order, isTakerFill))
-            {
-                sendKeptBack(Bool.FALSE);
-            }
-            keptBackOrderId = order.orderId();
-            isKeptBackTakerFill = isTakerFill;
-            takerFillCount += isTakerFill ? 1 : 0;
-            keptBack.putBytes(0, buffer, 0, REPORT_LENGTH);
-            keptBack.putLong(CORRELATION_ID_OFFSET, command.correlationId, ByteOrder.LITTLE_ENDIAN);
-            isKeptBack = true;
+            sendKeptBack(Bool.FALSE);
         }
         final List<ConnectedSession> traders = sessions.traders();
         for (int i = 0, size = traders.size(); i < size; i++)
@@ -453,6 +448,22 @@ public final class ExecutionReportPublisher implements ExchangeEvents
                 send(trader, buffer);
             }
         }
+        if (isReply)
+        {
+            keepBack(order, isTakerFill);
+        }
+    }
+
+    private void keepBack(final Order order, final boolean isTakerFill)
+    {
+        putLong(body() + ExecutionReportEncoder.correlationIdEncodingOffset(), command.correlationId);
+        final UnsafeBuffer free = keptBack;
+        keptBack = buffer;
+        buffer = free;
+        keptBackOrderId = order.orderId();
+        isKeptBackTakerFill = isTakerFill;
+        takerFillCount += isTakerFill ? 1 : 0;
+        isKeptBack = true;
     }
 
     /**
