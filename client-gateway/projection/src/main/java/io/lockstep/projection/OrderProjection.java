@@ -183,11 +183,7 @@ public final class OrderProjection implements EventListener
     {
         final long timeNs = event.eventHeader().clusterTimeNs();
         final OrderView pending = orders.get(event.orderId());
-        final OrderView order = null != pending ? pending : new OrderView(new OrderTerms(
-            event.orderId(), event.accountId(), event.instrumentId(), event.clientOrderId(), event.price(),
-            event.quantity(), event.quoteQuantity(), event.stopPrice(), event.displayQuantity(), event.expireTimeNs(),
-            event.side(), event.orderType(), event.timeInForce(), event.selfTradePrevention(), timeNs,
-            OrderView.NO_ORDER));
+        final OrderView order = null != pending ? pending : new OrderView(event);
         if (null != pending)
         {
             pending.resolve(event.price(), event.quantity());

@@ -7,6 +7,7 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
@@ -90,14 +91,50 @@ public final class OrderView implements OrderInfo
         selfTradePrevention = (byte)terms.selfTradePrevention().ordinal();
         createTimeNs = terms.createTimeNs();
         replacedOrderId = terms.replacedOrderId();
-        if (NONE != terms.quoteQuantity() || NONE != terms.stopPrice() || NONE != terms.displayQuantity() ||
-            NONE != terms.expireTimeNs())
+        rareTerms(terms.quoteQuantity(), terms.stopPrice(), terms.displayQuantity(), terms.expireTimeNs());
+    }
+
+    /** Nearly every order comes this way, so it allocates only what the order keeps. */
+    OrderView(final OrderAcceptedDecoder event)
+    {
+        orderId = event.orderId();
+        accountId = event.accountId();
+        instrumentId = event.instrumentId();
+        clientOrderId = clientOrderIdOf(event);
+        price = event.price();
+        quantity = event.quantity();
+        leavesQuantity = NONE == quantity ? 0 : quantity;
+        side = (byte)event.side().ordinal();
+        orderType = (byte)event.orderType().ordinal();
+        timeInForce = (byte)event.timeInForce().ordinal();
+        selfTradePrevention = (byte)event.selfTradePrevention().ordinal();
+        createTimeNs = event.eventHeader().clusterTimeNs();
+        replacedOrderId = NO_ORDER;
+        rareTerms(event.quoteQuantity(), event.stopPrice(), event.displayQuantity(), event.expireTimeNs());
+    }
+
+    private static byte[] clientOrderIdOf(final OrderAcceptedDecoder event)
+    {
+        int length = 0;
+        while (length < OrderAcceptedDecoder.clientOrderIdLength() && 0 != event.clientOrderId(length))
+        {
+            length++;
+        }
+        final byte[] id = new byte[length];
+        event.buffer().getBytes(event.offset() + OrderAcceptedDecoder.clientOrderIdEncodingOffset(), id);
+        return id;
+    }
+
+    private void rareTerms(
+        final long quoteQuantity, final long stopPrice, final long displayQuantity, final long expireTimeNs)
+    {
+        if (NONE != quoteQuantity || NONE != stopPrice || NONE != displayQuantity || NONE != expireTimeNs)
         {
             rare = new RareFields();
-            rare.quoteQuantity = terms.quoteQuantity();
-            rare.stopPrice = terms.stopPrice();
-            rare.displayQuantity = terms.displayQuantity();
-            rare.expireTimeNs = terms.expireTimeNs();
+            rare.quoteQuantity = quoteQuantity;
+            rare.stopPrice = stopPrice;
+            rare.displayQuantity = displayQuantity;
+            rare.expireTimeNs = expireTimeNs;
         }
     }
 

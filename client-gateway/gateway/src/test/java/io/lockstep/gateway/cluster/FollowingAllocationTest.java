@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FollowingAllocationTest
 {
     private static final int ORDERS = 20_000;
-    private static final long AGENT_BYTES_PER_ORDER = 1_200;
+    private static final long AGENT_BYTES_PER_ORDER = 900;
     private static final long STORE_BYTES_PER_ORDER = 100;
 
     private final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
