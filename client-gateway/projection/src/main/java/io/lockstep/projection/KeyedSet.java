@@ -139,8 +139,8 @@ public final class KeyedSet<T>
         size++;
     }
 
-    /** Removes an element by identity, if it is present. */
-    public void remove(final T element)
+    /** Removes an element by identity. Returns whether it was present. */
+    public boolean remove(final T element)
     {
         final long hash = mix(keyOf.applyAsLong(element));
         final Shard shard = shards[shardOf(hash)];
@@ -150,9 +150,10 @@ public final class KeyedSet<T>
             {
                 shard.removeAt(i);
                 size--;
-                return;
+                return true;
             }
         }
+        return false;
     }
 
     private static int shardOf(final long hash)

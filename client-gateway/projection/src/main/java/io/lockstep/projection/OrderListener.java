@@ -17,4 +17,9 @@ public interface OrderListener
 
     /** The order has left the projection. Called once, before the change or fill that closed it. */
     void onClosed(OrderView order);
+
+    /** A taker that its last fill has closed got its close reason, in the event that releases the rest of its hold. */
+    default void onReleased(final OrderView order)
+    {
+    }
 }

@@ -314,6 +314,7 @@ public final class OrderProjection implements EventListener
             // The taker's last fill already closed it. This event only releases the rest of its hold.
             taker.close(event);
             taker.updated(event.eventHeader().clusterTimeNs(), event.eventHeader().eventSeq());
+            listener.onReleased(taker);
         }
     }
 

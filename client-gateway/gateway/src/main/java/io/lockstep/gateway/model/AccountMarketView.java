@@ -1,12 +1,11 @@
 package io.lockstep.gateway.model;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
-import io.lockstep.gateway.model.file.OrderCodec;
-import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.AccountTradeStore;
 import io.lockstep.gateway.model.history.BoundedHistory;
+import io.lockstep.gateway.model.history.ClosedOrderStore;
 import io.lockstep.gateway.model.history.HistoryEvictor;
 import io.lockstep.gateway.model.history.HistoryGap;
-import io.lockstep.gateway.model.history.OrderHistoryEntry;
 import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.LinkedOrders;
 import io.lockstep.projection.OrderView;
@@ -22,8 +21,8 @@ final class AccountMarketView
     final int instrumentId;
     final LinkedOrders openOrders = new LinkedOrders();
     private final HistoryGap missing;
-    private BoundedHistory<OrderHistoryEntry> closedOrders;
-    private BoundedHistory<AccountTrade> trades;
+    private BoundedHistory<ClosedOrderStore.Entry> closedOrders;
+    private BoundedHistory<AccountTradeStore.Entry> trades;
     private BoundedHistory<PreventedMatch> preventedMatches;
 
     /** {@code missing} is null if the model has the account's full history. */
@@ -34,13 +33,13 @@ final class AccountMarketView
     }
 
     /** Do not modify the result: it may be a temporary empty history. */
-    BoundedHistory<OrderHistoryEntry> closedOrders()
+    BoundedHistory<ClosedOrderStore.Entry> closedOrders()
     {
         return null != closedOrders ? closedOrders : BoundedHistory.lacking(missing, HistoryGap::orderId, true);
     }
 
     /** Do not modify the result: it may be a temporary empty history. */
-    BoundedHistory<AccountTrade> trades()
+    BoundedHistory<AccountTradeStore.Entry> trades()
     {
         return null != trades ? trades : BoundedHistory.lacking(missing, HistoryGap::tradeId, true);
     }
@@ -67,30 +66,36 @@ final class AccountMarketView
         }
     }
 
-    /** Adds a closed order. Returns the evicted order, which may belong to any account, or null. */
-    OrderHistoryEntry add(final HistoryEvictor<OrderHistoryEntry> pool, final OrderView closed)
+    /** Returns the evicted order, which may belong to any account, or null. */
+    ClosedOrderStore.Entry add(final HistoryEvictor<ClosedOrderStore.Entry> pool, final ClosedOrderStore.Entry order)
     {
-        closedOrders = closedOrders();
-        return pool.add(closedOrders, new OrderHistoryEntry(closed));
+        if (null == closedOrders)
+        {
+            closedOrders = closedOrders();
+        }
+        return pool.add(closedOrders, order);
     }
 
-    void add(final HistoryEvictor<AccountTrade> pool, final AccountTrade trade)
+    /** Returns the evicted trade, which may belong to any account, or null. */
+    AccountTradeStore.Entry add(final HistoryEvictor<AccountTradeStore.Entry> pool, final AccountTradeStore.Entry trade)
     {
-        trades = trades();
-        pool.add(trades, trade);
+        if (null == trades)
+        {
+            trades = trades();
+        }
+        return pool.add(trades, trade);
     }
 
+    /** The operators save an entry, or are given null and load one. */
     void image(
         final ModelSerializer image,
-        final HistoryEvictor<OrderHistoryEntry> orderPool,
-        final HistoryEvictor<AccountTrade> tradePool,
-        final UnaryOperator<OrderView> order)
+        final HistoryEvictor<ClosedOrderStore.Entry> orderPool,
+        final UnaryOperator<ClosedOrderStore.Entry> order,
+        final HistoryEvictor<AccountTradeStore.Entry> tradePool,
+        final UnaryOperator<AccountTradeStore.Entry> trade)
     {
-        final BoundedHistory<OrderHistoryEntry> savedOrders = orderPool.image(
-            image, closedOrders(), new OrderHistoryEntry(OrderCodec.BLANK),
-            (entry) -> new OrderHistoryEntry(order.apply(entry.order())));
-        final BoundedHistory<AccountTrade> savedTrades =
-            tradePool.image(image, trades(), AccountTrade.NONE, (trade) -> trade.image(image));
+        final BoundedHistory<ClosedOrderStore.Entry> savedOrders = orderPool.image(image, closedOrders(), null, order);
+        final BoundedHistory<AccountTradeStore.Entry> savedTrades = tradePool.image(image, trades(), null, trade);
         if (image.isReading())
         {
             closedOrders = savedOrders.nullIfEquivalent(closedOrders());
@@ -103,6 +108,6 @@ final class AccountMarketView
     {
         return null != order && instrumentId == order.instrumentId() &&
             order.cumQuantity() == trades().entries().stream().filter((trade) -> trade.orderId() == order.orderId())
-                .mapToLong((trade) -> trade.trade().quantity()).sum();
+                .mapToLong((entry) -> entry.trade().trade().quantity()).sum();
     }
 }

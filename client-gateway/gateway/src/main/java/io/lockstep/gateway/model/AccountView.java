@@ -2,6 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.AccountTradeStore;
 import io.lockstep.gateway.model.history.BoundedHistory;
 import io.lockstep.gateway.model.history.HistoryPage;
 import io.lockstep.gateway.model.history.HistoryQuery;
@@ -205,7 +206,7 @@ public final class AccountView
         final PageCollector<OrderHistoryEntry> collector = new PageCollector<>(query);
         for (final AccountMarketView market : marketsOf(query))
         {
-            market.openOrders.forEach((order) -> collector.add(new OrderHistoryEntry(order)));
+            market.openOrders.forEach((order) -> collector.add(new OrderHistoryEntry.Open(order)));
         }
         return collector.page(OrderHistoryEntry::order);
     }
@@ -228,7 +229,7 @@ public final class AccountView
         final PageCollector<OrderHistoryEntry> collector = new PageCollector<>(query);
         for (final AccountMarketView market : marketsOf(query))
         {
-            market.openOrders.forEach((order) -> collector.add(new OrderHistoryEntry(order)));
+            market.openOrders.forEach((order) -> collector.add(new OrderHistoryEntry.Open(order)));
             collector.add(market.closedOrders(), false);
         }
         return collector.page(OrderHistoryEntry::order);
@@ -237,12 +238,12 @@ public final class AccountView
     /** Returns a page of recent trades. */
     public HistoryPage<AccountTrade> trades(final HistoryQuery query)
     {
-        final PageCollector<AccountTrade> collector = new PageCollector<>(query);
+        final PageCollector<AccountTradeStore.Entry> collector = new PageCollector<>(query);
         for (final AccountMarketView market : marketsOf(query))
         {
             collector.add(market.trades(), market.hasAllTradesOf(own(query.orderId())));
         }
-        return collector.page((trade) -> trade);
+        return collector.page(AccountTradeStore.Entry::trade);
     }
 
     /**

@@ -9,15 +9,13 @@ import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.history.AggregateTrades;
 import io.lockstep.gateway.model.history.HistoryPage;
 import io.lockstep.gateway.model.history.HistoryQuery;
+import io.lockstep.gateway.model.history.TradeRing;
 import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigInteger;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,12 +48,11 @@ public final class BookView
 
     private TreeMap<Long, Level> bids = new TreeMap<>(Collections.reverseOrder());
     private TreeMap<Long, Level> asks = new TreeMap<>();
-    private Deque<TradeView> trades = new ArrayDeque<>();
+    private TradeRing<TradeView> trades;
     private AggregateTrades aggregateTrades = new AggregateTrades(MAX_AGGREGATES);
     private TradeWindow day = new TradeWindow(DAY_MS, MAX_DAY_SLICES);
     private TradeWindow fiveMinutes = new TradeWindow(AVERAGE_MS, MAX_AVERAGE_SLICES);
     private Candles candles;
-    private final int maxTrades;
     private final AtomicLong lastUpdateId = new AtomicLong();
     private long restoredEventSeq;
     /** The instrument's reference price at its creation; 0 for none. */
@@ -76,7 +73,7 @@ public final class BookView
 
     BookView(final int maxTrades, final CandleEvictor candlePool)
     {
-        this.maxTrades = maxTrades;
+        this.trades = TradeRing.ofTrades(maxTrades);
         this.candles = new Candles(candlePool);
     }
 
@@ -123,14 +120,7 @@ public final class BookView
     /** Returns the latest {@code limit} trades, oldest first. */
     public List<TradeView> trades(final int limit)
     {
-        final List<TradeView> latest = new ArrayList<>(Math.min(limit, trades.size()));
-        final Iterator<TradeView> newestFirst = trades.descendingIterator();
-        while (newestFirst.hasNext() && latest.size() < limit)
-        {
-            latest.add(newestFirst.next());
-        }
-        Collections.reverse(latest);
-        return latest;
+        return new ArrayList<>(trades.subList(Math.max(0, trades.size() - limit), trades.size()));
     }
 
     /**
@@ -171,13 +161,13 @@ public final class BookView
     /** The price of the last trade, even if that trade is no longer kept; 0 before the first. */
     public long lastPrice()
     {
-        return trades.isEmpty() ? candles.lastPrice() : trades.getLast().price();
+        return trades.isEmpty() ? candles.lastPrice() : trades.newest().price();
     }
 
     /** The id of the last trade, or of a later one in another market; negative before the first. */
     public long lastTradeId()
     {
-        return trades.isEmpty() ? lastEvictedTradeId : trades.getLast().tradeId();
+        return trades.isEmpty() ? lastEvictedTradeId : trades.newest().tradeId();
     }
 
     /** The last price as the band and the stops see it. It may be off the tick. 0 if it is unknown. */
@@ -242,13 +232,13 @@ public final class BookView
 
     void add(final TradeView trade)
     {
-        if (trades.size() == maxTrades)
+        if (trades.isFull())
         {
-            final TradeView evicted = trades.removeFirst();
+            final TradeView evicted = trades.removeOldest();
             lastEvictedTradeId = evicted.tradeId();
             lastEvictedTradeNs = evicted.timeNs();
         }
-        trades.addLast(trade);
+        trades.add(trade);
         statedPrice = 0;
         isPriceSet = false;
         day.add(trade);

@@ -8,7 +8,10 @@ package io.lockstep.gateway.model;
 public final class HeapEstimator
 {
     static final long OPEN_ORDER_BYTES = 220;
-    static final long CLOSED_ORDER_BYTES = 245;
+    /** Beside its slot. */
+    static final long CLOSED_ORDER_INDEX_BYTES = 70;
+    /** The latest order of a chain is also an object once it has closed. */
+    static final long CHAIN_BYTES = 440;
     /** More for an order of a chain or of a connection. */
     static final long ORDER_FIELDS_BYTES = 250;
     static final long MEMO_BYTES = 144;
@@ -17,7 +20,8 @@ public final class HeapEstimator
     static final long BALANCE_BYTES = 32;
     /** Includes the market's order history and trade history objects. */
     static final long ACCOUNT_MARKET_BYTES = 190;
-    static final long ACCOUNT_TRADE_BYTES = 90;
+    /** Beside its slot. */
+    static final long ACCOUNT_TRADE_INDEX_BYTES = 5;
     /** A deposit, a withdrawal, an amendment, a day's balances, or the order counts of an account. */
     static final long HISTORY_ENTRY_BYTES = 150;
     /** A sealed HMAC key that is not in use. */
@@ -26,7 +30,7 @@ public final class HeapEstimator
     static final long AUDIT_EVENT_BYTES = 230;
     static final long MARKET_BYTES = 2_000;
     static final long LEVEL_BYTES = 120;
-    static final long MARKET_TRADE_BYTES = 60;
+    static final long MARKET_TRADE_BYTES = 52;
     static final long WINDOW_SLICE_BYTES = 160;
     static final long CANDLE_BYTES = 220;
 

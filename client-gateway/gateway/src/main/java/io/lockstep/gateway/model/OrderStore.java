@@ -3,9 +3,10 @@ package io.lockstep.gateway.model;
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.file.OrderCodec;
 import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.history.AccountTradeStore;
+import io.lockstep.gateway.model.history.ClosedOrderStore;
 import io.lockstep.gateway.model.history.HistoryEvictor;
 import io.lockstep.gateway.model.history.HistoryGap;
-import io.lockstep.gateway.model.history.OrderHistoryEntry;
 import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.gateway.model.order.ClientOrderIdIndex;
 import io.lockstep.gateway.model.order.MassCancelCollector;
@@ -14,7 +15,6 @@ import io.lockstep.gateway.model.order.OrderAmendments;
 import io.lockstep.gateway.model.order.OrderChainIndex;
 import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.gateway.model.order.OrderLists;
-import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderListener;
@@ -50,11 +50,13 @@ final class OrderStore implements OrderListener
     final PreventedMatchRecorder preventedMatches;
 
     private final ModelState state;
-    private final KeyedSet<OrderView> closedById = new KeyedSet<>(OrderView::orderId);
-    private final ClientOrderIdIndex byClientOrderId = new ClientOrderIdIndex();
-    private final HistoryEvictor<OrderHistoryEntry> closedOrders;
-    private final HistoryEvictor<AccountTrade> accountTrades;
+    private final ClosedOrderStore closedOrders = new ClosedOrderStore();
+    private final AccountTradeStore accountTrades = new AccountTradeStore();
+    private final ClientOrderIdIndex byClientOrderId = new ClientOrderIdIndex(closedOrders);
+    private final HistoryEvictor<ClosedOrderStore.Entry> orderPool;
+    private final HistoryEvictor<AccountTradeStore.Entry> tradePool;
     private long accountMarketCount;
+    /** Of the open orders. */
     private long fieldsBytes;
     private long lastEvictedEventSeq;
     /** The fill currently being applied. */
@@ -64,15 +66,15 @@ final class OrderStore implements OrderListener
     {
         this.state = state;
         this.preventedMatches = new PreventedMatchRecorder(state, projection);
-        this.closedOrders = new HistoryEvictor<>(maxClosedOrders, MAX_CLOSED_ORDERS);
-        this.accountTrades = new HistoryEvictor<>(maxTrades, MAX_ACCOUNT_TRADES);
+        this.orderPool = new HistoryEvictor<>(maxClosedOrders, MAX_CLOSED_ORDERS, closedOrders.layout());
+        this.tradePool = new HistoryEvictor<>(maxTrades, MAX_ACCOUNT_TRADES, accountTrades.layout());
     }
 
-    /** Returns an open or recently closed order, or null. */
+    /** Returns an open order, a copy of a recently closed one, or null. */
     OrderView order(final long orderId)
     {
         final OrderView open = projection.order(orderId);
-        return null != open ? open : closedById.get(orderId);
+        return null != open ? open : closedOrders.order(orderId);
     }
 
     OrderView order(final long accountId, final String clientOrderId)
@@ -94,8 +96,9 @@ final class OrderStore implements OrderListener
     long heapBytes()
     {
         return fieldsBytes + projection.size() * HeapEstimator.OPEN_ORDER_BYTES +
-            closedOrders.entryCount() * HeapEstimator.CLOSED_ORDER_BYTES +
-            accountTrades.entryCount() * HeapEstimator.ACCOUNT_TRADE_BYTES +
+            closedOrders.heapBytes() + orderPool.entryCount() * HeapEstimator.CLOSED_ORDER_INDEX_BYTES +
+            accountTrades.heapBytes() + tradePool.entryCount() * HeapEstimator.ACCOUNT_TRADE_INDEX_BYTES +
+            chains.chainCount() * HeapEstimator.CHAIN_BYTES +
             accountMarketCount * HeapEstimator.ACCOUNT_MARKET_BYTES +
             (preventedMatches.pool.entryCount() + 2L * chains.aliasCount()) * HeapEstimator.HISTORY_ENTRY_BYTES +
             amendments.count() * HeapEstimator.HISTORY_ENTRY_BYTES + lists.count() * HeapEstimator.ORDER_LIST_BYTES;
@@ -110,10 +113,10 @@ final class OrderStore implements OrderListener
 
     void rename(final OrderView order, final OrderRenamedDecoder event)
     {
-        byClientOrderId.remove(order);
+        byClientOrderId.removeOpen(order);
         chains.addAlias(order, order.clientOrderId());
         projection.onOrderRenamed(event);
-        byClientOrderId.put(order);
+        byClientOrderId.putOpen(order);
     }
 
     void reduce(final OrderView order, final OrderReducedDecoder event)
@@ -138,8 +141,13 @@ final class OrderStore implements OrderListener
             view, event.instrumentId(), orderId, null == order ? OrderInfo.NO_LIST : order.orderListId(),
             isBuyer ? event.buyerFee() : event.sellerFee(), isBuyer ? event.baseAssetId() : event.quoteAssetId(),
             isBuyer, side != event.takerSide(), state.eventSeq);
-        state.accountOf(isBuyer ? event.buyerAccountId() : event.sellerAccountId()).market(event.instrumentId())
-            .add(accountTrades, fill);
+        final AccountView account = state.accountOf(isBuyer ? event.buyerAccountId() : event.sellerAccountId());
+        final AccountTradeStore.Entry evicted =
+            account.market(event.instrumentId()).add(tradePool, accountTrades.add(fill));
+        if (null != evicted)
+        {
+            accountTrades.remove(evicted);
+        }
         projection.onTrade(event, side);
     }
 
@@ -152,7 +160,7 @@ final class OrderStore implements OrderListener
     public void onOpened(final OrderView order)
     {
         marketOf(order).openOrders.add(order);
-        byClientOrderId.put(order);
+        byClientOrderId.putOpen(order);
         chains.add(order);
         fieldsBytes += fieldsBytesOf(order);
         final OrderListView list = lists.accepted(order);
@@ -189,16 +197,13 @@ final class OrderStore implements OrderListener
     {
         final AccountMarketView market = marketOf(order);
         market.openOrders.remove(order);
-        addClosed(order);
-        final OrderHistoryEntry evicted = market.add(closedOrders, order);
+        fieldsBytes -= fieldsBytesOf(order);
+        final ClosedOrderStore.Entry closed = addClosed(order);
+        byClientOrderId.onClosed(order, closed);
+        final ClosedOrderStore.Entry evicted = market.add(orderPool, closed);
         if (null != evicted)
         {
-            lastEvictedEventSeq = Math.max(lastEvictedEventSeq, evicted.eventSeq());
-            closedById.remove(evicted.order());
-            byClientOrderId.remove(evicted.order());
-            fieldsBytes -= fieldsBytesOf(evicted.order());
-            chains.evict(evicted.order());
-            amendments.evict(evicted.orderId());
+            evict(evicted);
         }
         final OrderListView done = lists.ended(order.orderId(), state.clusterTimeNs);
         if (null != done)
@@ -210,6 +215,24 @@ final class OrderStore implements OrderListener
         {
             collectors.forEach((collector) -> collector.onClosed(order, done));
         }
+    }
+
+    @Override
+    public void onReleased(final OrderView order)
+    {
+        closedOrders.update(order);
+    }
+
+    private void evict(final ClosedOrderStore.Entry order)
+    {
+        lastEvictedEventSeq = Math.max(lastEvictedEventSeq, order.eventSeq());
+        byClientOrderId.evict(order);
+        if (order.hasExtras())
+        {
+            chains.evict(order.order());
+        }
+        amendments.evict(order.orderId());
+        closedOrders.remove(order);
     }
 
     /**
@@ -228,7 +251,8 @@ final class OrderStore implements OrderListener
                 open.sort(Comparator.comparingLong(OrderView::orderId));
             }
             image.each(open, OrderCodec.BLANK, (order) -> image(image, order));
-            market.image(image, closedOrders, accountTrades, (order) -> image(image, order));
+            market.image(image, orderPool, (order) -> imageOfClosed(image, order), tradePool,
+                (trade) -> accountTrades.image(image, trade));
             market.imageOfPreventedMatches(image, preventedMatches.pool);
             if (image.isReading())
             {
@@ -254,6 +278,22 @@ final class OrderStore implements OrderListener
         return order;
     }
 
+    private ClosedOrderStore.Entry imageOfClosed(final ModelSerializer image, final ClosedOrderStore.Entry known)
+    {
+        if (!image.isReading())
+        {
+            closedOrders.save(image, known);
+            amendments.image(image, known.orderId());
+            return known;
+        }
+        final OrderView order = OrderCodec.image(image, OrderCodec.BLANK);
+        amendments.image(image, order);
+        restoreChain(order);
+        final ClosedOrderStore.Entry closed = addClosed(order);
+        byClientOrderId.restoreClosed(order, closed);
+        return closed;
+    }
+
     /**
      * Saves or loads one open order whose account was saved in an earlier part. If an order occurs twice, the first
      * copy wins.
@@ -271,27 +311,28 @@ final class OrderStore implements OrderListener
         }
     }
 
-    private void addClosed(final OrderView order)
+    private ClosedOrderStore.Entry addClosed(final OrderView order)
     {
-        closedById.add(order);
         if (CloseReason.REDUCED_TO_FILLED == order.closeReason())
         {
             chains.addAlias(order, order.cancelClientOrderId());
         }
+        return closedOrders.add(order);
     }
 
-    void restore(final OrderView order)
+    private void restoreChain(final OrderView order)
     {
-        byClientOrderId.restore(order);
         chains.add(order);
-        fieldsBytes += fieldsBytesOf(order);
         amendments.of(order.orderId(), 0, Integer.MAX_VALUE)
             .forEach((amendment) -> chains.addAlias(order, amendment.oldClientOrderId()));
-        if (!order.isOpen())
-        {
-            addClosed(order);
-            return;
-        }
+    }
+
+    /** Adds an open order. */
+    void restore(final OrderView order)
+    {
+        byClientOrderId.putOpen(order);
+        restoreChain(order);
+        fieldsBytes += fieldsBytesOf(order);
         projection.restore(order);
         marketOf(order).openOrders.add(order);
         if (0 != order.displayedQuantity())

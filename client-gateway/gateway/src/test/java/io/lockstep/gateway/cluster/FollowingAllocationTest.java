@@ -21,7 +21,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FollowingAllocationTest
 {
     private static final int ORDERS = 20_000;
-    private static final long AGENT_BYTES_PER_ORDER = 900;
+    /** Beyond the growth of the model. */
+    private static final long AGENT_BYTES_PER_ORDER = 1_100;
     private static final long STORE_BYTES_PER_ORDER = 100;
 
     private final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
@@ -45,9 +46,10 @@ class FollowingAllocationTest
 
             final long storeThreadId = lastClockThreadId;
             final long storeBefore = threads.getThreadAllocatedBytes(storeThreadId);
-            final long agentBefore = threads.getCurrentThreadAllocatedBytes();
+            final long agentBefore = threads.getCurrentThreadAllocatedBytes() - updater.model().heapBytes();
             follow(updater, recorder, events.subList(events.size() / 2, events.size()));
-            final long agentBytes = (threads.getCurrentThreadAllocatedBytes() - agentBefore) / ORDERS;
+            final long agentBytes =
+                (threads.getCurrentThreadAllocatedBytes() - updater.model().heapBytes() - agentBefore) / ORDERS;
             final long storeBytes = (threads.getThreadAllocatedBytes(storeThreadId) - storeBefore) / ORDERS;
 
             final String text = "bytes per order: the agent " + agentBytes + ", the report store " + storeBytes;

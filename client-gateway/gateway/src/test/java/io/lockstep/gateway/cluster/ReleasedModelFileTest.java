@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -45,6 +46,9 @@ class ReleasedModelFileTest
             }
         }
         assertTrue(expected.eventSeq() > 500);
-        assertEquals(ModelText.of(expected), ModelText.of(ModelFile.read(file).model()));
+        final Map<String, String> parts = ModelText.of(expected);
+        final Map<String, String> loaded = ModelText.of(ModelFile.read(file).model());
+        assertEquals(parts.keySet(), loaded.keySet());
+        parts.forEach((name, text) -> assertEquals(text, loaded.get(name), name));
     }
 }

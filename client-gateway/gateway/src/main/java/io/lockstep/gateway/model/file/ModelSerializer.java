@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model.file;
 
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -46,6 +47,12 @@ public final class ModelSerializer
     public static ModelSerializer of(final byte[] bytes)
     {
         return new ModelSerializer(true, null, new UnsafeBuffer(bytes));
+    }
+
+    /** Returns an image that reads a range of the given bytes. */
+    public static ModelSerializer of(final byte[] bytes, final int offset, final int length)
+    {
+        return new ModelSerializer(true, null, new UnsafeBuffer(bytes, offset, length));
     }
 
     public void clear()
@@ -106,6 +113,13 @@ public final class ModelSerializer
         position += other.length();
     }
 
+    /** Appends bytes that another image has written. */
+    public void append(final DirectBuffer source, final int offset, final int length)
+    {
+        written.putBytes(position, source, offset, length);
+        position += length;
+    }
+
     /** Copies what {@link #bytes} has written from an image that is being read. */
     public void copyBytes(final ModelSerializer source)
     {
@@ -118,7 +132,7 @@ public final class ModelSerializer
     /** Returns an image that reads what this one has written, without a copy. */
     public ModelSerializer reader()
     {
-        return new ModelSerializer(true, null, new UnsafeBuffer(array(), 0, position));
+        return of(array(), 0, position);
     }
 
     public boolean hasMore()

@@ -2,8 +2,6 @@ package io.lockstep.gateway.model.history;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 
 /** The recent aggregate trades of one instrument. Confined to the read model's thread. */
@@ -12,14 +10,13 @@ public final class AggregateTrades
     /** The taker order id of auction trades, which have no taker. */
     public static final long NO_TAKER = 0;
 
-    private final Deque<AggregateTrade> trades = new ArrayDeque<>(2);
-    private final int maxTrades;
+    private final TradeRing<AggregateTrade> trades;
     private long takerOrderId;
     private AggregateTrade lastEvicted;
 
     public AggregateTrades(final int maxTrades)
     {
-        this.maxTrades = maxTrades;
+        trades = TradeRing.ofAggregates(maxTrades);
     }
 
     /**
@@ -37,7 +34,7 @@ public final class AggregateTrades
     /** The newest aggregate, which the next trade may still extend; null before the first trade. */
     public AggregateTrade last()
     {
-        return trades.peekLast();
+        return trades.newest();
     }
 
     public int size()
@@ -47,20 +44,19 @@ public final class AggregateTrades
 
     public void add(final TradeView trade, final long arrivingOrderId)
     {
-        final AggregateTrade last = trades.peekLast();
+        final AggregateTrade last = trades.newest();
         if (NO_TAKER != arrivingOrderId && arrivingOrderId == takerOrderId && last.price() == trade.price() &&
             last.timeNs() == trade.timeNs())
         {
-            trades.removeLast();
-            trades.addLast(last.with(trade));
+            trades.replaceNewest(last.with(trade));
             return;
         }
         takerOrderId = arrivingOrderId;
-        if (trades.size() == maxTrades)
+        if (trades.isFull())
         {
-            lastEvicted = trades.removeFirst();
+            lastEvicted = trades.removeOldest();
         }
-        trades.addLast(new AggregateTrade(
+        trades.add(new AggregateTrade(
             trade.tradeId(), trade.tradeId(), trade.price(), trade.quantity(), trade.timeNs(), trade.buyerIsMaker()));
     }
 

@@ -18,10 +18,13 @@ import java.util.function.UnaryOperator;
 public final class BoundedHistory<T extends EvictableRecord>
 {
     private static final int SHRINK_FACTOR = 4;
-    private static final Object[] NO_ENTRIES = {};
+    /** In a full pool, most histories alternate between no entry and a few. */
+    private static final int MAX_KEPT_CAPACITY = 5;
 
-    /** A ring. A collection of its own would cost a further cache miss at each change. */
-    private Object[] ring = NO_ENTRIES;
+    private RingLayout<T> layout = RingLayout.ofReferences();
+    /** The layout's array; null without capacity. A collection would cost a further cache miss at each change. */
+    private Object ring;
+    private int capacity;
     private int head;
     private int size;
     private long highestDroppedId;
@@ -29,9 +32,8 @@ public final class BoundedHistory<T extends EvictableRecord>
     private long firstDroppedNs = Long.MAX_VALUE;
     private long lastDroppedNs = -1;
     private long lastDroppedEventSeq;
-    /** Links in the pool's circular list of histories of equal length. */
-    BoundedHistory<T> previous;
-    BoundedHistory<T> next;
+    /** Its number in the pool, while it has entries. */
+    int handle = HistoryEvictor.NONE;
 
     /**
      * Returns an empty history that treats all entries in {@code missing} as evicted.
@@ -88,35 +90,47 @@ public final class BoundedHistory<T extends EvictableRecord>
         };
     }
 
-    @SuppressWarnings("unchecked")
+    /** Call it before the first entry is added. */
+    void layOut(final RingLayout<T> ofEntries)
+    {
+        if (0 == capacity)
+        {
+            layout = ofEntries;
+        }
+    }
+
     private T entryAt(final int index)
     {
-        return (T)ring[slotOf(index)];
+        return layout.get(ring, slotOf(index));
     }
 
     private int slotOf(final int index)
     {
         final int slot = head + index;
-        return slot < ring.length ? slot : slot - ring.length;
+        return slot < capacity ? slot : slot - capacity;
     }
 
-    private void resize(final int capacity)
+    private void resize(final int newCapacity)
     {
-        final Object[] resized = 0 == capacity ? NO_ENTRIES : new Object[capacity];
-        final int firstCount = Math.min(size, ring.length - head);
-        System.arraycopy(ring, head, resized, 0, firstCount);
-        System.arraycopy(ring, 0, resized, firstCount, size - firstCount);
+        final Object resized = 0 == newCapacity ? null : layout.newArray(newCapacity);
+        if (0 != size)
+        {
+            final int firstCount = Math.min(size, capacity - head);
+            System.arraycopy(ring, head, resized, 0, firstCount);
+            System.arraycopy(ring, 0, resized, firstCount, size - firstCount);
+        }
         ring = resized;
+        capacity = newCapacity;
         head = 0;
     }
 
     public void add(final T entry)
     {
-        if (size == ring.length)
+        if (size == capacity)
         {
             resize(size + size / 2 + 2);
         }
-        ring[slotOf(size++)] = entry;
+        layout.set(ring, slotOf(size++), entry);
     }
 
     /** Replaces the newest entry that matches the filter. */
@@ -126,7 +140,7 @@ public final class BoundedHistory<T extends EvictableRecord>
         {
             if (filter.test(entryAt(index)))
             {
-                ring[slotOf(index)] = change.apply(entryAt(index));
+                layout.set(ring, slotOf(index), change.apply(entryAt(index)));
                 return;
             }
         }
@@ -135,10 +149,10 @@ public final class BoundedHistory<T extends EvictableRecord>
     T dropOldest()
     {
         final T oldest = entryAt(0);
-        ring[head] = null;
+        layout.set(ring, head, null);
         head = slotOf(1);
         size--;
-        if (size * SHRINK_FACTOR < ring.length)
+        if (size * SHRINK_FACTOR < capacity && capacity > MAX_KEPT_CAPACITY)
         {
             resize(2 * size);
         }

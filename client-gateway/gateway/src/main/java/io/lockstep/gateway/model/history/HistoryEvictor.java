@@ -1,6 +1,7 @@
 package io.lockstep.gateway.model.history;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
+import org.agrona.collections.IntArrayList;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,14 +14,31 @@ import java.util.function.UnaryOperator;
  */
 public final class HistoryEvictor<T extends EvictableRecord>
 {
+    static final int NONE = -1;
+
     private final int maxEntriesOfOne;
     private final int maxEntries;
-    /** Indexed by length: the least recently changed history in the circular list of all histories of that length. */
-    private final List<BoundedHistory<T>> byLength = new ArrayList<>();
+    private final RingLayout<T> layout;
+    /** The histories that have entries, by handle. */
+    private final List<BoundedHistory<T>> histories = new ArrayList<>();
+    private final IntArrayList freeHandles = new IntArrayList();
+    /**
+     * The next and the previous handle in the circular list of all histories of one length. References would dirty so
+     * many cards that each young collection would scan all histories.
+     */
+    private final IntArrayList links = new IntArrayList();
+    /** The least recently changed history of each length. */
+    private final IntArrayList firstByLength = new IntArrayList();
     private int entryCount;
 
     public HistoryEvictor(final int maxEntriesOfOne, final int maxEntries)
     {
+        this(maxEntriesOfOne, maxEntries, RingLayout.ofReferences());
+    }
+
+    public HistoryEvictor(final int maxEntriesOfOne, final int maxEntries, final RingLayout<T> layout)
+    {
+        this.layout = layout;
         this.maxEntriesOfOne = maxEntriesOfOne;
         this.maxEntries = maxEntries;
     }
@@ -34,6 +52,7 @@ public final class HistoryEvictor<T extends EvictableRecord>
     public T add(final BoundedHistory<T> history, final T entry)
     {
         unlink(history);
+        history.layOut(layout);
         history.add(entry);
         link(history);
         entryCount++;
@@ -46,14 +65,19 @@ public final class HistoryEvictor<T extends EvictableRecord>
 
     public void remove(final BoundedHistory<T> history)
     {
-        unlink(history);
-        entryCount -= history.size();
+        if (0 != history.size())
+        {
+            unlink(history);
+            unregister(history);
+            entryCount -= history.size();
+        }
     }
 
     /** Saves a history, or loads one into an empty history. Returns that history. */
     public BoundedHistory<T> image(
         final ModelSerializer image, final BoundedHistory<T> history, final T placeholder, final UnaryOperator<T> entry)
     {
+        history.layOut(layout);
         history.image(image, placeholder, entry);
         if (image.isReading())
         {
@@ -65,20 +89,44 @@ public final class HistoryEvictor<T extends EvictableRecord>
 
     private BoundedHistory<T> longest()
     {
-        while (null == byLength.get(byLength.size() - 1))
+        while (NONE == firstByLength.getInt(firstByLength.size() - 1))
         {
-            byLength.remove(byLength.size() - 1);
+            firstByLength.removeAt(firstByLength.size() - 1);
         }
-        return byLength.get(byLength.size() - 1);
+        return histories.get(firstByLength.getInt(firstByLength.size() - 1));
     }
 
     private T drop(final BoundedHistory<T> history)
     {
         unlink(history);
         final T dropped = history.dropOldest();
+        if (0 == history.size())
+        {
+            unregister(history);
+        }
         link(history);
         entryCount--;
         return dropped;
+    }
+
+    private void register(final BoundedHistory<T> history)
+    {
+        if (freeHandles.isEmpty())
+        {
+            freeHandles.pushInt(histories.size());
+            histories.add(null);
+            links.addInt(NONE);
+            links.addInt(NONE);
+        }
+        history.handle = freeHandles.popInt();
+        histories.set(history.handle, history);
+    }
+
+    private void unregister(final BoundedHistory<T> history)
+    {
+        histories.set(history.handle, null);
+        freeHandles.pushInt(history.handle);
+        history.handle = NONE;
     }
 
     private void link(final BoundedHistory<T> history)
@@ -88,16 +136,25 @@ public final class HistoryEvictor<T extends EvictableRecord>
         {
             return;
         }
-        while (byLength.size() <= length)
+        if (NONE == history.handle)
         {
-            byLength.add(null);
+            register(history);
         }
-        final BoundedHistory<T> first = byLength.get(length);
-        history.next = null == first ? history : first;
-        history.previous = null == first ? history : first.previous;
-        history.previous.next = history;
-        history.next.previous = history;
-        byLength.set(length, history.next);
+        while (firstByLength.size() <= length)
+        {
+            firstByLength.addInt(NONE);
+        }
+        final int first = firstByLength.getInt(length);
+        if (NONE == first)
+        {
+            firstByLength.setInt(length, history.handle);
+            connect(history.handle, history.handle);
+        }
+        else
+        {
+            connect(previous(first), history.handle);
+            connect(history.handle, first);
+        }
     }
 
     private void unlink(final BoundedHistory<T> history)
@@ -107,13 +164,27 @@ public final class HistoryEvictor<T extends EvictableRecord>
         {
             return;
         }
-        if (history == byLength.get(length))
+        final int next = next(history.handle);
+        if (history.handle == firstByLength.getInt(length))
         {
-            byLength.set(length, history == history.next ? null : history.next);
+            firstByLength.setInt(length, history.handle == next ? NONE : next);
         }
-        history.previous.next = history.next;
-        history.next.previous = history.previous;
-        history.previous = null;
-        history.next = null;
+        connect(previous(history.handle), next);
+    }
+
+    private void connect(final int earlier, final int later)
+    {
+        links.setInt(2 * earlier, later);
+        links.setInt(2 * later + 1, earlier);
+    }
+
+    private int next(final int handle)
+    {
+        return links.getInt(2 * handle);
+    }
+
+    private int previous(final int handle)
+    {
+        return links.getInt(2 * handle + 1);
     }
 }

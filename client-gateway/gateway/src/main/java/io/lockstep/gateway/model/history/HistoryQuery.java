@@ -95,7 +95,7 @@ public record HistoryQuery(
     public boolean isWanted(final EvictableRecord entry)
     {
         final long timeNs =
-            isByCreation && entry instanceof OrderHistoryEntry order ? order.order().createTimeNs() : entry.timeNs();
+            isByCreation && entry instanceof OrderHistoryEntry order ? order.createTimeNs() : entry.timeNs();
 
         return (ANY_ORDER == orderId || entry.orderId() == orderId) && isWanted(entry.entryId(), timeNs);
     }

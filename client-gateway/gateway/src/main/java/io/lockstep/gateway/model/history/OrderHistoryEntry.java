@@ -2,30 +2,43 @@ package io.lockstep.gateway.model.history;
 
 import io.lockstep.projection.OrderView;
 
-/** Adapts an order to {@link EvictableRecord}. */
-public record OrderHistoryEntry(OrderView order) implements EvictableRecord
+/** An open or closed order on a page of history. */
+public interface OrderHistoryEntry extends EvictableRecord
 {
-    @Override
-    public long entryId()
-    {
-        return order.orderId();
-    }
+    OrderView order();
+
+    long createTimeNs();
 
     @Override
-    public long orderId()
+    default long entryId()
     {
-        return order.orderId();
+        return orderId();
     }
 
-    @Override
-    public long timeNs()
+    record Open(OrderView order) implements OrderHistoryEntry
     {
-        return order.updateTimeNs();
-    }
+        @Override
+        public long createTimeNs()
+        {
+            return order.createTimeNs();
+        }
 
-    @Override
-    public long eventSeq()
-    {
-        return order.updateEventSeq();
+        @Override
+        public long orderId()
+        {
+            return order.orderId();
+        }
+
+        @Override
+        public long timeNs()
+        {
+            return order.updateTimeNs();
+        }
+
+        @Override
+        public long eventSeq()
+        {
+            return order.updateEventSeq();
+        }
     }
 }

@@ -17,7 +17,7 @@ public final class PageCollector<T extends EvictableRecord>
     private final List<T> entries = new ArrayList<>();
     private final List<Source<T>> sources = new ArrayList<>();
 
-    private record Source<T extends EvictableRecord>(BoundedHistory<T> history, boolean hasAllWanted)
+    private record Source<T extends EvictableRecord>(BoundedHistory<? extends T> history, boolean hasAllWanted)
     {
     }
 
@@ -39,7 +39,7 @@ public final class PageCollector<T extends EvictableRecord>
     }
 
     /** Adds a history. Unless it is known to have all wanted entries, its evictions can make the page incomplete. */
-    public void add(final BoundedHistory<T> history, final boolean hasAllWanted)
+    public void add(final BoundedHistory<? extends T> history, final boolean hasAllWanted)
     {
         history.entries().forEach(this::add);
         sources.add(new Source<>(history, hasAllWanted));
@@ -63,7 +63,7 @@ public final class PageCollector<T extends EvictableRecord>
         long droppedEventSeq = 0;
         for (final Source<T> source : sources)
         {
-            final BoundedHistory<T> history = source.history();
+            final BoundedHistory<? extends T> history = source.history();
             isWhole &= source.hasAllWanted() || !history.mayHaveDropped(query, oldest);
             droppedId = Math.max(droppedId, history.highestDroppedId());
             droppedNs = Math.max(droppedNs, history.lastDroppedNs());

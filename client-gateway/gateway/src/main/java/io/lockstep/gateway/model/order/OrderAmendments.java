@@ -92,10 +92,16 @@ public final class OrderAmendments
             }
             return;
         }
-        if (image.value(byOrderId.containsKey(order.orderId())))
+        image(image, order.orderId());
+    }
+
+    /** Saves the amendments of an order. To load them, use {@link #image(ModelSerializer, OrderView)}. */
+    public void image(final ModelSerializer image, final long orderId)
+    {
+        if (image.isSince(FIRST_FORMAT) && image.value(byOrderId.containsKey(orderId)))
         {
             pool.image(
-                image, byOrderId.computeIfAbsent(order.orderId(), (id) -> new BoundedHistory<>()), OrderAmendment.NONE,
+                image, byOrderId.computeIfAbsent(orderId, (id) -> new BoundedHistory<>()), OrderAmendment.NONE,
                 (amendment) -> amendment.image(image));
         }
     }

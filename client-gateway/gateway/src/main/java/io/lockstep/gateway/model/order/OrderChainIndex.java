@@ -44,13 +44,24 @@ public final class OrderChainIndex
         }
     }
 
+    /** @param order may be a copy. */
     public void evict(final OrderView order)
     {
-        latestByChain.remove(order);
-        if (order.chainOrderId() != order.orderId())
+        if (order.chainOrderId() == order.orderId())
         {
-            evictedChains.add(order.chainOrderId());
+            return;
         }
+        final OrderView known = latest(order.chainOrderId());
+        if (null != known && known.orderId() == order.orderId())
+        {
+            latestByChain.remove(known);
+        }
+        evictedChains.add(order.chainOrderId());
+    }
+
+    public int chainCount()
+    {
+        return latestByChain.size();
     }
 
     public EvictedChainSet evicted()
