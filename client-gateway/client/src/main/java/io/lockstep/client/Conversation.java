@@ -74,6 +74,7 @@ final class Conversation implements ClusterTransport.Receiver
     private long polledNs;
     private long lastAnswerNs;
     private long highestAnsweredId;
+    private boolean continuesResends;
 
     Conversation(final ExchangeClient.Context context)
     {
@@ -560,12 +561,15 @@ final class Conversation implements ClusterTransport.Receiver
         answered.add(correlationId);
     }
 
+    /**
+     * The message limit does not pace these. New commands, also cancels, must wait behind them, and a command that is
+     * beyond the limit gets a verdict from the exchange, whereas here it could only time out.
+     */
     private int resendAfterConnect(final long nowNs)
     {
         int count = 0;
         for (int slot = pending.resendCursor();
-            PendingCommands.NULL_SLOT != slot && count < RESEND_BATCH &&
-                messagePacer.admitsResendAfterConnect() && resend(slot, nowNs);
+            PendingCommands.NULL_SLOT != slot && count < RESEND_BATCH && resend(slot, nowNs);
             slot = pending.resendCursor())
         {
             pending.advanceResendCursor();
@@ -587,7 +591,8 @@ final class Conversation implements ClusterTransport.Receiver
                 if (nowNs - pending.resendAtNs(slot) >= 0)
                 {
                     // The oldest is never held back, because unanswered commands do not drain.
-                    final boolean isPaced = slot != pending.head() && !messagePacer.admitsOverdueResend();
+                    final boolean isPaced =
+                        slot != pending.head() && !messagePacer.admitsOverdueResend(slot, lastAnswerNs);
                     if (count == RESEND_BATCH || isPaced || !resend(slot, nowNs))
                     {
                         break;
@@ -596,14 +601,16 @@ final class Conversation implements ClusterTransport.Receiver
                 }
             }
         }
+        // The answers to a full batch must not postpone the next one, because cancels wait for its usage to drain.
+        continuesResends = RESEND_BATCH == count && messagePacer.messagesPerSecond() > 0;
         return count;
     }
 
     /** The exchange answers in order. While it answers earlier commands, a copy would only lengthen its queue. */
     private boolean mayBeLost(final int slot, final long nowNs)
     {
-        return nowNs - pending.firstSentNs(slot) >= resendIntervalNs &&
-            (pending.correlationId(slot) < highestAnsweredId || nowNs - lastAnswerNs >= resendIntervalNs);
+        return nowNs - pending.firstSentNs(slot) >= resendIntervalNs && (continuesResends ||
+            pending.correlationId(slot) < highestAnsweredId || nowNs - lastAnswerNs >= resendIntervalNs);
     }
 
     private boolean resend(final int slot, final long nowNs)

@@ -19,6 +19,8 @@ final class MessagePacer
     private static final long CANCELS_NS = TimeUnit.MILLISECONDS.toNanos(900);
     /** Copies get their first verdict at any usage, so they only have to stay short of a full bucket. */
     private static final long COPIES_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
+    /** As many as the default timeouts allow. The exchange tolerates them, also after a cut of the limit. */
+    private static final int UNPACED_COPIES = 3;
     /** A leader repeats a limit every second, but does not report that there is none. */
     private static final long CONFIRMATION_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -26,6 +28,7 @@ final class MessagePacer
     private final int[] messagesBySlot;
     /** The copies of each command that the current leader has been sent in the current session. */
     private final int[] copiesBySlot;
+    private final long[] lastSentNsBySlot;
     private int messagesPerSecond;
     /** The usage of one message; 0 without a limit. */
     private long costNs;
@@ -39,6 +42,7 @@ final class MessagePacer
     {
         messagesBySlot = new int[slotCount];
         copiesBySlot = new int[slotCount];
+        lastSentNsBySlot = new long[slotCount];
         polledNs = nowNs;
     }
 
@@ -96,15 +100,14 @@ final class MessagePacer
         return 0 == costNs || usedNs() < RECOVERY_NS;
     }
 
-    /** After a connect, a resend may be the first copy that arrives, so it must not be rejected for the limit. */
-    boolean admitsResendAfterConnect()
+    /**
+     * Holds back only the copies that pile up in a long stall. If the exchange has answered since the last copy, then
+     * that one is probably lost, and waiting would not drain its usage.
+     */
+    boolean admitsOverdueResend(final int slot, final long lastAnswerNs)
     {
-        return 0 == costNs || usedNs() < CANCELS_NS;
-    }
-
-    boolean admitsOverdueResend()
-    {
-        return 0 == costNs || usedNs() < COPIES_NS;
+        return 0 == costNs || usedNs() < COPIES_NS || copiesBySlot[slot] < UNPACED_COPIES ||
+            lastAnswerNs - lastSentNsBySlot[slot] > 0;
     }
 
     private long usedNs()
@@ -122,6 +125,7 @@ final class MessagePacer
     void onResent(final int slot)
     {
         copiesBySlot[slot]++;
+        lastSentNsBySlot[slot] = polledNs;
         inFlightMessages += messagesBySlot[slot];
     }
 

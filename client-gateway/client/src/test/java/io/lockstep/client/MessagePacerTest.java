@@ -26,29 +26,20 @@ class MessagePacerTest
 
     private final OrderRequest order =
         new OrderRequest().accountId(ACCOUNT_ID).instrumentId(1).side(Side.SELL).price(5_000_000).quantity(1);
-    private final ExchangeClient client = new ExchangeClient(
-        new ExchangeClient.Context().recoveryTimeoutNs(0).batchThreshold(Integer.MAX_VALUE).orderWindow(255)
-            .replyTimeoutNs(MILLISECONDS.toNanos(60_000)).nanoClock(this::nowNs).epochNanoClock(this::nowNs)
-            .listener(new NoOpListener()
-            {
-                @Override
-                public void onCommandResult(final CommandResultDecoder result)
-                {
-                    busyCount += RejectCode.BUSY == result.code() ? 1 : 0;
-                }
-            }),
-        (receiver) -> transport = new FakeTransport(receiver));
     private final SimulatedLeader leader = new SimulatedLeader(this::nowNs, this::onReply);
+    private ExchangeClient client;
     private FakeTransport transport;
     private long nowMs;
     private int busyCount;
+    private int unknownCount;
     private int sentCount;
     private boolean isStalled;
+    private boolean losesCommands;
     private boolean losesReplies;
 
     MessagePacerTest()
     {
-        transport.connect(0);
+        connect(new ExchangeClient.Context().replyTimeoutNs(MILLISECONDS.toNanos(60_000)));
     }
 
     @ParameterizedTest
@@ -79,21 +70,43 @@ class MessagePacerTest
         assertSendsAt(100);
     }
 
-    @Test
-    void shouldPaceItsResendsAfterALockout()
+    @ParameterizedTest
+    @CsvSource({"false, 0, 0", "true, 0, 0", "false, 4800, 0", "false, 0, 500", "true, 0, 500", "false, 2500, 500"})
+    void shouldGetEveryVerdictAndThenCancelWhenAFailoverFollowsACut(
+        final boolean isCommitted, final int electionMs, final int lossMs)
     {
-        fill(this::query);
-        transport.sent.clear();
-        leader.setLimit(1_000);
-        run(TICK_MS, NOTHING);
+        connect(new ExchangeClient.Context());
+        cutBehindABacklog();
+        losesReplies = true;
+        losesCommands = !isCommitted;
+        run(STEP_MS, NOTHING);
         transport.disconnect();
+        run(electionMs, NOTHING);
 
-        transport.connect(0);
-        run(1_000, NOTHING);
-        assertEquals(900 + 1_000, client.resendCount(), 20);
-        run(2_500, NOTHING);
-        assertEquals(0, client.inFlight());
-        assertEquals(0, busyCount);
+        leader.failOver();
+        losesReplies = false;
+        losesCommands = true;
+        transport.connect(1);
+        run(lossMs, NOTHING);
+        losesCommands = false;
+        assertAnsweredWithin(0 == lossMs ? 100 : 1_600);
+
+        assertTrue(leader.openOrderCount() > 0);
+        run(2_200, () -> 0 == leader.openOrderCount() ? NOTHING.getAsLong() : client.massCancel(ACCOUNT_ID, 1, null));
+        assertEquals(0, leader.openOrderCount());
+    }
+
+    /** Copies are due after 1, 3 and 7 s. The third ones follow a second after the oldest command's answer. */
+    @ParameterizedTest
+    @CsvSource({"500, 600", "2500, 600", "6500, 1600"})
+    void shouldResendALostBacklogThatExceedsTheLimit(final int lossMs, final int answeredAfterMs)
+    {
+        cutBehindABacklog();
+        losesCommands = true;
+        run(lossMs, NOTHING);
+        losesCommands = false;
+
+        assertAnsweredWithin(answeredAfterMs);
     }
 
     @Test
@@ -142,6 +155,47 @@ class MessagePacerTest
         assertSendsAt(200);
     }
 
+    private void connect(final ExchangeClient.Context context)
+    {
+        context.recoveryTimeoutNs(0).batchThreshold(Integer.MAX_VALUE).orderWindow(255)
+            .nanoClock(this::nowNs).epochNanoClock(this::nowNs).listener(new NoOpListener()
+            {
+                @Override
+                public void onCommandResult(final CommandResultDecoder result)
+                {
+                    busyCount += RejectCode.BUSY == result.code() ? 1 : 0;
+                }
+
+                @Override
+                public void onOutcomeUnknown(final long correlationId, final int templateId)
+                {
+                    unknownCount++;
+                }
+            });
+        client = new ExchangeClient(context, (receiver) -> transport = new FakeTransport(receiver));
+        transport.connect(0);
+    }
+
+    /** Leaves twenty seconds of the new limit in flight, with orders from the first command on. */
+    private void cutBehindABacklog()
+    {
+        for (; sentCount < 2_000; sentCount++)
+        {
+            assertTrue((0 == sentCount % 10 ? place() : query()) > 0);
+        }
+        leader.setLimit(100);
+        client.poll();
+        assertEquals(100, client.messageLimit());
+    }
+
+    private void assertAnsweredWithin(final int durationMs)
+    {
+        run(durationMs, NOTHING);
+        assertEquals(0, unknownCount);
+        assertEquals(0, client.inFlight());
+        assertFalse(leader.hasClosedSession());
+    }
+
     private void assertSendsAt(final int messagesPerSecond)
     {
         run(TICK_MS, this::query);
@@ -158,6 +212,10 @@ class MessagePacerTest
         {
             fill(command);
             nowMs += STEP_MS;
+            if (losesCommands)
+            {
+                transport.sent.clear();
+            }
             if (!isStalled)
             {
                 transport.sent.forEach(leader::send);
