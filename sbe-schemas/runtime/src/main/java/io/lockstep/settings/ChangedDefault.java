@@ -29,7 +29,7 @@ public enum ChangedDefault
         "a FIX order is accepted although its Account or Currency is wrong",
         "An engine must send its own account id and the symbol's currency, or omit them"),
     FIX_UNKNOWN_CHAINS("fix.unknown.chains", "gateway", V0_8, "ignore", "reject",
-        "without a CQL store, a query can report an old FIX order as cancelled although its replacement has filled",
+        "while no CQL store answers, a query can report an old FIX order as cancelled although its chain has filled",
         "A program must expect `-1127` for an old order that it replaced over HTTP. Release 0.7.0 rejects the key"),
     READY_WHILE_LAGGING("ready.while.lagging", "gateway", V0_8, "false", "true",
         "under overload a load balancer drops all gateways together, and nobody can cancel",
