@@ -601,8 +601,8 @@ final class Conversation implements ClusterTransport.Receiver
                 }
             }
         }
-        // The answers to a full batch must not postpone the next one, because cancels wait for its usage to drain.
-        continuesResends = RESEND_BATCH == count && messagePacer.messagesPerSecond() > 0;
+        // The answers to a full batch must not postpone the next one, or a lost backlog would time out.
+        continuesResends = RESEND_BATCH == count;
         return count;
     }
 

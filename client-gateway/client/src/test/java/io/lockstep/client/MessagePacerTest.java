@@ -96,6 +96,22 @@ class MessagePacerTest
         assertEquals(0, leader.openOrderCount());
     }
 
+    @Test
+    void shouldResendALostBacklogAtOnceWithoutALimit()
+    {
+        leader.setLimit(0);
+        connect(new ExchangeClient.Context());
+        losesCommands = true;
+        for (; sentCount < 4_000; sentCount++)
+        {
+            assertTrue(query() > 0);
+        }
+        run(500, NOTHING);
+        losesCommands = false;
+
+        assertAnsweredWithin(1_000);
+    }
+
     /** Copies are due after 1, 3 and 7 s. The third ones follow a second after the oldest command's answer. */
     @ParameterizedTest
     @CsvSource({"500, 600", "2500, 600", "6500, 1600"})
