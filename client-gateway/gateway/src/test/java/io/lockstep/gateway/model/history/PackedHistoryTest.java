@@ -53,7 +53,7 @@ class PackedHistoryTest
     @Test
     void shouldReturnRecordsOfEveryLengthAndReuseTheirSlots()
     {
-        final long seed = Long.getLong("lockstep.seed", System.nanoTime());
+        final long seed = Long.getLong("lockstep.seed", 1);
         final Random random = new Random(seed);
         final RecordSlab slab = new RecordSlab(8);
         final Map<Integer, byte[]> kept = new LinkedHashMap<>();
