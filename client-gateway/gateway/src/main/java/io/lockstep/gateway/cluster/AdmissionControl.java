@@ -1,27 +1,32 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.cluster.Caller.Lane;
+import io.lockstep.gateway.cluster.ModelQuery.Awaited;
 import org.agrona.collections.Hashing;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.stream.IntStream;
 
 /**
  * Bounds the requests in flight per lane. The last quarter of the query and cancel lanes is reserved for clients with
- * few requests in flight, so one client cannot fill them. Thread-safe.
+ * few requests in flight, so one client cannot fill them. Reads of orders may wait as long as a lag takes to read
+ * ahead. So they count in a lane of their own, of which one client gets half at most. Thread-safe.
  */
 final class AdmissionControl
 {
     static final int MIN_RESERVE = 256;
-    /** Clients are counted by hash, which bounds the memory. A collision matters only when a lane is nearly full. */
+    /** Clients are counted by hash, which bounds the memory. A collision matters only near a limit. */
     private static final int CLIENT_SLOTS = 4_096;
     private static final int FEW_REQUESTS = 32;
     /** A node holds twice as many results, which leaves room for one resend of each. */
     private static final int MAX_PAYOUTS = 2_048;
     private static final Lane[] LANES = Lane.values();
+    private static final int ORDER_READS = LANES.length;
+    private static final int LANE_COUNT = LANES.length + 1;
 
-    private final AtomicIntegerArray byLane = new AtomicIntegerArray(LANES.length);
-    private final AtomicIntegerArray byClient = new AtomicIntegerArray(LANES.length * CLIENT_SLOTS);
+    private final AtomicIntegerArray byLane = new AtomicIntegerArray(LANE_COUNT);
+    private final AtomicIntegerArray byClient = new AtomicIntegerArray(LANE_COUNT * CLIENT_SLOTS);
     private final AdaptiveConcurrencyLimit concurrencyLimit;
     private final int maxInFlight;
 
@@ -34,7 +39,13 @@ final class AdmissionControl
     /** The maximum number of requests in flight over all lanes. */
     static int totalCapacity(final int maxInFlight)
     {
-        return Arrays.stream(LANES).mapToInt((lane) -> capacity(lane, maxInFlight)).sum();
+        return Arrays.stream(LANES).mapToInt((lane) -> capacity(lane, maxInFlight)).sum() +
+            orderReadCapacity(maxInFlight);
+    }
+
+    private static int orderReadCapacity(final int maxInFlight)
+    {
+        return 2 * Math.max(maxInFlight, MIN_RESERVE);
     }
 
     private static int capacity(final Lane lane, final int maxInFlight)
@@ -53,16 +64,9 @@ final class AdmissionControl
     /** Every admitted request must be {@link #release}d exactly once. */
     boolean tryAcquire(final PendingRequest request)
     {
-        final Lane lane = request.caller.lane();
-        final int capacity = capacity(lane, maxInFlight);
-        final int ofLane = byLane.incrementAndGet(lane.ordinal());
-        final int ofClient = byClient.incrementAndGet(slotOf(request.caller));
-        final boolean isAdmitted = ofLane <= capacity && switch (lane)
-        {
-            case QUERY, CANCEL -> ofLane <= capacity - capacity / 4 || ofClient <= FEW_REQUESTS;
-            case TRADE -> request.isRead() || trading() <= concurrencyLimit.limit();
-            case PAYOUT, ADMIN, HALT -> true;
-        };
+        final int ofLane = byLane.incrementAndGet(laneIndexOf(request));
+        final int ofClient = byClient.incrementAndGet(slotOf(request));
+        final boolean isAdmitted = hasRoom(request, ofLane, ofClient);
         if (!isAdmitted)
         {
             release(request);
@@ -70,10 +74,31 @@ final class AdmissionControl
         return isAdmitted;
     }
 
+    private boolean hasRoom(final PendingRequest request, final int ofLane, final int ofClient)
+    {
+        if (ORDER_READS == laneIndexOf(request))
+        {
+            final int capacity = orderReadCapacity(maxInFlight);
+            return ofClient <= capacity / 2 && hasSharedRoom(capacity, ofLane, ofClient);
+        }
+        final int capacity = capacity(request.caller.lane(), maxInFlight);
+        return switch (request.caller.lane())
+        {
+            case QUERY, CANCEL -> hasSharedRoom(capacity, ofLane, ofClient);
+            case TRADE -> ofLane <= capacity && (request.isRead() || trading() <= concurrencyLimit.limit());
+            case PAYOUT, ADMIN, HALT -> ofLane <= capacity;
+        };
+    }
+
+    private static boolean hasSharedRoom(final int capacity, final int ofLane, final int ofClient)
+    {
+        return ofLane <= (ofClient <= FEW_REQUESTS ? capacity : capacity - capacity / 4);
+    }
+
     void release(final PendingRequest request)
     {
-        byLane.decrementAndGet(request.caller.lane().ordinal());
-        byClient.decrementAndGet(slotOf(request.caller));
+        byLane.decrementAndGet(laneIndexOf(request));
+        byClient.decrementAndGet(slotOf(request));
     }
 
     /** Orders and transfers in flight. */
@@ -84,11 +109,17 @@ final class AdmissionControl
 
     int total()
     {
-        return Arrays.stream(LANES).mapToInt((lane) -> byLane.get(lane.ordinal())).sum();
+        return IntStream.range(0, LANE_COUNT).map(byLane::get).sum();
     }
 
-    private static int slotOf(final Caller caller)
+    private static int laneIndexOf(final PendingRequest request)
     {
-        return caller.lane().ordinal() * CLIENT_SLOTS + Hashing.hash(caller.clientId(), CLIENT_SLOTS - 1);
+        return request.isRead() && Awaited.ORDERS == request.query.awaited() ?
+            ORDER_READS : request.caller.lane().ordinal();
+    }
+
+    private static int slotOf(final PendingRequest request)
+    {
+        return laneIndexOf(request) * CLIENT_SLOTS + Hashing.hash(request.caller.clientId(), CLIENT_SLOTS - 1);
     }
 }
