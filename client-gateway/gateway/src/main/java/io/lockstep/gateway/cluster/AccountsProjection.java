@@ -20,12 +20,12 @@ import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The orders and lists of a few accounts, ahead of the read model. It starts with copies of the model's open orders,
@@ -50,6 +50,12 @@ final class AccountsProjection implements EventHandler, OrderListener
     {
         this.model = model;
         this.eventSeq = model.eventSeq();
+    }
+
+    /** Whether the account alone exceeds the limit. */
+    static boolean isOversized(final AccountView account)
+    {
+        return null != account && account.openOrderCount() > MAX_ORDERS;
     }
 
     /** Does nothing if the account's orders would exceed the limit. */
@@ -183,12 +189,15 @@ final class AccountsProjection implements EventHandler, OrderListener
         public List<OrderInfo> closedOrders(
             final Set<CloseReason> reasons, final long beginEventSeq, final long endEventSeq)
         {
-            return closed.values().stream()
+            // The model has moved on since the start, so both may have an order.
+            final Map<Long, OrderInfo> byId = new TreeMap<>();
+            earlier.closedOrders(reasons, beginEventSeq, endEventSeq)
+                .forEach((order) -> byId.put(order.orderId(), order));
+            closed.values().stream()
                 .filter((order) -> accountId == order.accountId() && reasons.contains(order.closeReason()) &&
                     order.updateEventSeq() >= beginEventSeq && order.updateEventSeq() <= endEventSeq)
-                .sorted(Comparator.comparingLong(OrderView::orderId))
-                .map(OrderInfo.class::cast)
-                .toList();
+                .forEach((order) -> byId.put(order.orderId(), order));
+            return List.copyOf(byId.values());
         }
     }
 }

@@ -4,14 +4,19 @@ import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
  * Reads the events ahead of a lagging model, for the accounts whose responses need them. That costs a fraction of
- * applying them. One tail serves all accounts that wait when it starts, and a further account waits for the next one.
- * Confined to the agent's thread.
+ * applying them. One tail serves all accounts that wait when it starts, and those that were served recently. A further
+ * account waits for the next one. Confined to the agent's thread.
  */
 final class OrderPrefetcher implements AutoCloseable
 {
@@ -19,7 +24,10 @@ final class OrderPrefetcher implements AutoCloseable
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     /** A client's requests come in series, and a new tail would have to read the whole lag again. */
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int MAX_RECENT_ACCOUNTS = 1_024;
 
+    /** The accounts that a tail has served, the least recent first. */
+    private final Set<Long> recentAccountIds = new LinkedHashSet<>();
     private final ModelUpdater updater;
     private EventFeed tail;
     private AccountsProjection projection;
@@ -39,7 +47,29 @@ final class OrderPrefetcher implements AutoCloseable
         {
             return AccountOrders.of(updater.model(), accountId);
         }
-        return null == tail ? null : projection.ordersOf(accountId, eventSeq);
+        final AccountOrders orders = null == tail ? null : projection.ordersOf(accountId, eventSeq);
+        if (null != orders)
+        {
+            onServed(accountId);
+        }
+        return orders;
+    }
+
+    private void onServed(final long accountId)
+    {
+        recentAccountIds.remove(accountId);
+        recentAccountIds.add(accountId);
+        if (recentAccountIds.size() > MAX_RECENT_ACCOUNTS)
+        {
+            recentAccountIds.remove(recentAccountIds.iterator().next());
+        }
+    }
+
+    /** False if the account has more open orders than a new tail can copy. */
+    boolean canServe(final long accountId)
+    {
+        return null != tail && projection.has(accountId) ||
+            !AccountsProjection.isOversized(updater.model().account(accountId));
     }
 
     /** The last event that the tail has read, or 0. */
@@ -49,7 +79,7 @@ final class OrderPrefetcher implements AutoCloseable
     }
 
     /**
-     * Keeps or starts a tail that serves the account.
+     * Keeps or starts a tail that serves an account for which {@link #canServe} holds.
      *
      * @param waiting supplies all accounts that wait, with this one first.
      */
@@ -66,7 +96,10 @@ final class OrderPrefetcher implements AutoCloseable
         {
             projection = new AccountsProjection(updater.model());
             waiting.get().forEach(projection::add);
-            tail = projection.has(accountId) ? updater.openTail(updater.checkpoint(), projection) : null;
+            final List<Long> latestFirst = new ArrayList<>(recentAccountIds);
+            Collections.reverse(latestFirst);
+            latestFirst.forEach(projection::add);
+            tail = updater.openTail(updater.checkpoint(), projection);
         }
         catch (final RuntimeException ex)
         {
@@ -82,6 +115,7 @@ final class OrderPrefetcher implements AutoCloseable
     {
         if (null != tail && (nowNs - usedNs > LINGER_NS || null != updater.fault()))
         {
+            recentAccountIds.clear();
             close();
         }
         try

@@ -82,19 +82,24 @@ final class ReadScheduler
      */
     int poll(final long nowNs, final long lagNs, final boolean isFarBehind)
     {
-        final int work = runReads(orderReads, nowNs, readTimeoutNs);
-        prefetchOrders(nowNs, lagNs);
+        final int work = runReads(orderReads, nowNs, readTimeoutNs) + prefetchOrders(nowNs, lagNs);
         return work + runReads(keyReads, nowNs, readTimeoutNs) +
             runReads(commandReads, nowNs, isFarBehind ? 0 : readTimeoutNs) + runReads(queryReads, nowNs, readTimeoutNs);
     }
 
-    private void prefetchOrders(final long nowNs, final long lagNs)
+    private int prefetchOrders(final long nowNs, final long lagNs)
     {
         final PendingRequest first = orderReads.peekFirst();
         if (null == first ||
             Math.max(lagNs, nowNs - first.submittedNs) < Math.min(MAX_PREFETCH_DELAY_NS, readTimeoutNs / 4))
         {
-            return;
+            return 0;
+        }
+        if (!feed.orders().canServe(first.accountId))
+        {
+            // Only the model can answer it, and the other accounts must not wait for that.
+            commandReads.addLast(orderReads.removeFirst());
+            return 1;
         }
         feed.orders().require(first.accountId, () -> orderReads.stream().mapToLong((read) -> read.accountId), nowNs);
         final long eventSeq = feed.orders().eventSeq();
@@ -103,6 +108,7 @@ final class ReadScheduler
             progressEventSeq = eventSeq;
             progressNs = nowNs;
         }
+        return 0;
     }
 
     void timeOutAll()
