@@ -54,6 +54,7 @@ public final class ReportStore implements AutoCloseable
     private final Settings settings;
     private final NanoClock clock;
     private final EpochClock hostClock;
+    private final DiskWriter disk;
     private FileChannel lock;
     private SegmentLog log;
     private volatile ReportJournal journal;
@@ -70,6 +71,8 @@ public final class ReportStore implements AutoCloseable
     /** Null unless a write has failed. Its reports are in {@link #taken}. */
     private Batch failed;
     private long failedNs;
+    /** How long a failing store has been full. It gets no command then, so {@link #clusterTimeNs} lacks this time. */
+    private long stalledNs;
     private volatile boolean isVerified;
     private volatile boolean isFull;
     private volatile long epochId;
@@ -103,7 +106,13 @@ public final class ReportStore implements AutoCloseable
 
     public ReportStore(final Settings settings, final NanoClock clock, final EpochClock hostClock)
     {
+        this(settings, clock, hostClock, DiskWriter.SYSTEM);
+    }
+
+    ReportStore(final Settings settings, final NanoClock clock, final EpochClock hostClock, final DiskWriter disk)
+    {
         this.settings = settings;
+        this.disk = disk;
         this.clock = clock;
         this.hostClock = hostClock;
         rolledNs = clock.nanoTime();
@@ -114,8 +123,8 @@ public final class ReportStore implements AutoCloseable
         }
         catch (final IOException | RuntimeException ex)
         {
-            LOGGER.error("this gateway replays no reports, and stores no FIX sessions; set reports.dir to a writable " +
-                "folder of its own, not {}: {}", settings.dir(), ex.toString());
+            LOGGER.error("this gateway replays no reports, and stores no FIX sessions and no read model; set " +
+                "reports.dir to a writable folder of its own, not {}: {}", settings.dir(), ex.toString());
             journal = null;
             lossCount.incrementAndGet();
         }
@@ -129,7 +138,7 @@ public final class ReportStore implements AutoCloseable
         {
             throw new IOException("another gateway uses it");
         }
-        log = new SegmentLog(settings.dir());
+        log = new SegmentLog(settings.dir(), disk);
         journal = new ReportJournal(log);
         if (log.isEmpty())
         {
@@ -250,6 +259,7 @@ public final class ReportStore implements AutoCloseable
             trim();
             sizeBytes = log.sizeBytes();
             failed = null;
+            stalledNs = 0;
         }
         catch (final IOException | UncheckedIOException ex)
         {
@@ -274,11 +284,12 @@ public final class ReportStore implements AutoCloseable
     /** Recovers the journal up to its last mark, as a start does. Returns what it lacks of the batch. */
     private Batch reopenFor(final Batch batch) throws IOException
     {
+        stalledNs += isFull ? clock.nanoTime() - failedNs : 0;
         log.close();
         Files.createDirectories(settings.dir(), PRIVATE);
-        log = new SegmentLog(settings.dir());
+        log = new SegmentLog(settings.dir(), disk);
         journal = new ReportJournal(log);
-        deleteExpired();
+        makeRoom();
         final Mark end = log.isEmpty() ? null : new Mark(journal.eventSeq(), journal.chainHash());
         if (null == batch.restart() && batch.end().equals(end))
         {
@@ -341,9 +352,14 @@ public final class ReportStore implements AutoCloseable
         journal.roll();
         log.postdateLastClosed(clusterTimeMs());
         rolledNs = clock.nanoTime();
+        makeRoom();
+    }
+
+    private void makeRoom() throws IOException
+    {
         // The other half of the room is for the model file, and for whatever shares the disk.
         final long maxBytes =
-            Math.min(settings.maxBytes(), (log.sizeBytes() + settings.dir().toFile().getUsableSpace()) / 2);
+            Math.min(settings.maxBytes(), (log.sizeBytes() + disk.usableBytes(settings.dir())) / 2);
         deleteExpired();
         while (log.sizeBytes() > maxBytes && log.deleteFirstBefore(Long.MAX_VALUE))
         {
@@ -353,7 +369,7 @@ public final class ReportStore implements AutoCloseable
 
     private void deleteExpired() throws IOException
     {
-        final long nowMs = Math.min(hostClock.time(), clusterTimeMs());
+        final long nowMs = Math.min(hostClock.time(), clusterTimeMs() + TimeUnit.NANOSECONDS.toMillis(stalledNs));
         boolean hasDeleted = true;
         while (hasDeleted)
         {

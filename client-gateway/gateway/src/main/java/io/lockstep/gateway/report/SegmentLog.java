@@ -32,6 +32,7 @@ final class SegmentLog implements AutoCloseable
     private static final Pattern NAME = Pattern.compile("(\\d{18})\\.reports");
 
     private final Path dir;
+    private final DiskWriter disk;
     private final TreeSet<Long> bases = new TreeSet<>();
     private final ByteBuffer unwritten = ByteBuffer.allocate(BUFFER_LENGTH);
     private final ByteBuffer frame = ByteBuffer.allocate(MAX_FRAME_LENGTH);
@@ -49,7 +50,13 @@ final class SegmentLog implements AutoCloseable
 
     SegmentLog(final Path dir) throws IOException
     {
+        this(dir, DiskWriter.SYSTEM);
+    }
+
+    SegmentLog(final Path dir, final DiskWriter disk) throws IOException
+    {
         this.dir = dir;
+        this.disk = disk;
         try (Stream<Path> files = Files.list(dir))
         {
             files.map((file) -> NAME.matcher(file.getFileName().toString())).filter(Matcher::matches)
@@ -182,7 +189,7 @@ final class SegmentLog implements AutoCloseable
     {
         for (unwritten.flip(); unwritten.hasRemaining(); )
         {
-            writer.write(unwritten);
+            disk.write(writer, unwritten);
         }
         unwritten.clear();
     }

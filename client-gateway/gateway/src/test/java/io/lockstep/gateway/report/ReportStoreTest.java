@@ -7,13 +7,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,6 +34,34 @@ class ReportStoreTest
     private volatile long hostOffsetNs;
     private long clusterOffsetNs;
     private long seq;
+    private volatile long capacityBytes = Long.MAX_VALUE;
+    /** Whether the capacity is a quota, which the free space does not show. */
+    private volatile boolean isQuota;
+
+    private final class BoundedDiskWriter implements DiskWriter
+    {
+        @Override
+        public void write(final FileChannel file, final ByteBuffer bytes) throws IOException
+        {
+            final int length = (int)Math.min(bytes.remaining(), capacityBytes - usedBytes());
+            if (length <= 0)
+            {
+                throw new IOException("No space left on device");
+            }
+            bytes.position(bytes.position() + file.write(bytes.slice(bytes.position(), length)));
+        }
+
+        @Override
+        public long usableBytes(final Path dir)
+        {
+            return isQuota ? Integer.MAX_VALUE : Math.min(Integer.MAX_VALUE, capacityBytes - usedBytes());
+        }
+    }
+
+    private long usedBytes()
+    {
+        return Stream.ofNullable(directory.toFile().listFiles()).flatMap(Stream::of).mapToLong(File::length).sum();
+    }
 
     private ReportStore open(final long maxBytes)
     {
@@ -37,7 +70,9 @@ class ReportStoreTest
 
     private ReportStore open(final ReportStore.Settings settings)
     {
-        return new ReportStore(settings, nowNs::get, () -> TimeUnit.NANOSECONDS.toMillis(nowNs.get() + hostOffsetNs));
+        return new ReportStore(
+            settings, nowNs::get, () -> TimeUnit.NANOSECONDS.toMillis(nowNs.get() + hostOffsetNs),
+            new BoundedDiskWriter());
     }
 
     /** Returns the answer to a replay from the start. */
@@ -132,6 +167,78 @@ class ReportStoreTest
             assertEquals(12, store.after(7, 0, seq).join().reports().size());
             assertEquals(epochId, store.epochId());
             assertTrue(store.sync());
+        }
+    }
+
+    @Test
+    void shouldWriteAHalfWrittenBatchAgain()
+    {
+        try (ReportStore store = open(Long.MAX_VALUE))
+        {
+            store.onVerified(0);
+            append(store, 3);
+            final long epochId = store.epochId();
+            capacityBytes = usedBytes() + 1_001;
+            assertEquals(ReplayStatus.UNAVAILABLE, append(store, 100));
+            assertEquals(capacityBytes, usedBytes());
+
+            capacityBytes = Long.MAX_VALUE;
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+
+            assertEquals(ReplayStatus.COMPLETE, append(store, 3));
+            assertEquals(
+                LongStream.rangeClosed(1, seq).boxed().toList(),
+                store.after(7, 0, seq).join().reports().stream().map((report) -> report.order().orderId()).toList());
+            assertEquals(epochId, store.epochId());
+        }
+    }
+
+    /** Writes four segments, an hour apart, and then fills the disk. */
+    private void fillDisk(final ReportStore store)
+    {
+        store.onVerified(0);
+        for (int hour = 0; hour < 4; hour++)
+        {
+            append(store, 100);
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(1));
+            append(store, 1);
+        }
+        capacityBytes = usedBytes();
+        assertEquals(ReplayStatus.UNAVAILABLE, append(store, 3));
+    }
+
+    @Test
+    void shouldDeleteItsOldestReportsToRecoverFromAFullDisk()
+    {
+        try (ReportStore store = open(Long.MAX_VALUE))
+        {
+            fillDisk(store);
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+
+            assertEquals(ReplayStatus.EXPIRED, append(store, 3));
+            assertEquals(100, store.after(7, seq - 100, seq).join().reports().size());
+        }
+    }
+
+    @Test
+    void shouldExpireReportsWhileItTakesNoMore()
+    {
+        isQuota = true;
+        try (ReportStore store = open(Long.MAX_VALUE))
+        {
+            fillDisk(store);
+            while (!store.isFull())
+            {
+                append(store, 10_000);
+            }
+            final Path oldest = directory.resolve("000000000000000001.reports");
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(12));
+            store.sync();
+            assertTrue(Files.exists(oldest));
+
+            nowNs.addAndGet(TimeUnit.HOURS.toNanos(12));
+            store.sync();
+            assertFalse(Files.exists(oldest));
         }
     }
 
