@@ -20,6 +20,15 @@ import org.agrona.DirectBuffer;
 public final class ReportRecorder implements EventRecorder
 {
     private static final int NO_FILL = -1;
+    /** The folder may hold reports, which a later start can continue only from a model that is not ahead of them. */
+    private static final EventRecorder WITHOUT_STORE = new EventRecorder()
+    {
+        @Override
+        public boolean sync()
+        {
+            return false;
+        }
+    };
 
     private final ModelSerializer reports = ModelSerializer.empty();
     private final ModelSerializer payload = ModelSerializer.empty();
@@ -44,7 +53,7 @@ public final class ReportRecorder implements EventRecorder
 
     public static EventRecorder of(final ReportStore store)
     {
-        return store.isOpen() ? new ReportRecorder(store) : EventRecorder.NONE;
+        return store.isOpen() ? new ReportRecorder(store) : WITHOUT_STORE;
     }
 
     @Override
