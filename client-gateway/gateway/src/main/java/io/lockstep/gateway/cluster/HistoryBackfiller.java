@@ -22,7 +22,7 @@ final class HistoryBackfiller implements AutoCloseable
      * The lag, in events, at which the agent's thread takes over the replay. It can read this many in a few
      * milliseconds.
      */
-    private static final long NEAR = 500;
+    static final long NEAR = 500;
     private static final long PAUSE_NS = 1_000_000;
     private static final int POLLS_PER_HEAP_CHECK = 100;
 
@@ -48,7 +48,7 @@ final class HistoryBackfiller implements AutoCloseable
      * @param model the second model, which {@code tail} feeds.
      * @param gatewayEventSeq supplies the last event of the gateway's model.
      * @param fitsHeap whether a second model of the given bytes fits beside the gateway's.
-     * @param recorder follows the second model. The thread pauses while it is full.
+     * @param recorder follows the second model. The backfill pauses while it is full.
      */
     HistoryBackfiller(
         final ReadModel model,
@@ -75,7 +75,7 @@ final class HistoryBackfiller implements AutoCloseable
     {
         try
         {
-            return tail.poll(eventLimit);
+            return recorder.isFull() ? 0 : tail.poll(eventLimit);
         }
         catch (final RuntimeException ex)
         {

@@ -158,7 +158,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         final long ahead = model.eventSeq() - older.model().eventSeq();
         if (ahead > 0)
         {
-            return history.poll((int)Math.min(ahead, eventLimit));
+            return pollHistory(ahead, eventLimit);
         }
         if (0 == ahead && older.model().isAtCommandBoundary() && model.isAtCommandBoundary())
         {
@@ -168,6 +168,20 @@ final class RestoringEventFeed implements EventFeed, EventHandler
             return 1;
         }
         return tail.poll((int)Math.min(Math.max(1, -ahead), eventLimit));
+    }
+
+    /** The gateway's model waits only for a backfill that advances, and that is about to reach it. */
+    private int pollHistory(final long ahead, final int eventLimit)
+    {
+        final long beforeEventSeq = older.model().eventSeq();
+        final int work = history.poll((int)Math.min(ahead, eventLimit));
+        final int readCount = (int)(older.model().eventSeq() - beforeEventSeq);
+        if (0 == readCount)
+        {
+            return work + tail.poll(eventLimit);
+        }
+        // A failure has left the backfill far behind. It gains if the model reads half as much.
+        return ahead > HistoryBackfiller.NEAR ? work + tail.poll((readCount + 1) / 2) : work;
     }
 
     private void closeHistory()

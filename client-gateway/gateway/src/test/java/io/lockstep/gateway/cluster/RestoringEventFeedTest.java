@@ -1,5 +1,6 @@
 package io.lockstep.gateway.cluster;
 
+import io.aeron.exceptions.AeronException;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
@@ -59,6 +60,9 @@ class RestoringEventFeedTest
     private long maxHeapBytes = Long.MAX_VALUE;
     private long firstRecorded = 1;
     private long lastRecorded = EXCHANGE.eventCount();
+    /** Whether the events before the snapshot cannot be read until the gateway's model has all later ones. */
+    private boolean isPastFailing;
+    private volatile int pastFailureCount;
 
     /** The events of the exchange, up to one. */
     private final class Tail implements EventFeed
@@ -85,7 +89,8 @@ class RestoringEventFeedTest
             {
                 throw new TailHaltedException("no node can go on after event " + eventSeq);
             }
-            while (polled < eventLimit && eventSeq < lastRecorded)
+            // The first failure shows that the agent's thread has taken over the backfill.
+            while (polled < eventLimit && eventSeq < lastRecorded && (!isPastFailing || pastFailureCount > 0))
             {
                 final UnsafeBuffer event = exchange.event(eventSeq + 1);
                 final long endPosition = EventStream.positionAfter(position, event.capacity());
@@ -131,6 +136,11 @@ class RestoringEventFeedTest
             (checkpoint, handler) ->
             {
                 beginnings.add(checkpoint.eventSeq());
+                if (isPastFailing && beginnings.size() > 1 && feed.eventSeq() < lastRecorded)
+                {
+                    assertTrue(0 == pastFailureCount++ || feed.model().eventSeq() > beginnings.get(0), "it is frozen");
+                    throw new AeronException("the archive does not answer");
+                }
                 return new Tail(checkpoint, handler);
             });
         feed.attach(events);
@@ -150,6 +160,19 @@ class RestoringEventFeedTest
         assertFalse(replays.contains(ReplayStatus.UNAVAILABLE), "the journal has reached the last event");
         store.close();
         return feed.model();
+    }
+
+    /** Runs a gateway that stops at the last command up to an event. Returns its last event. */
+    private long runUntil(final long eventSeq)
+    {
+        lastRecorded = eventSeq;
+        while (!exchange.isLastOfCommand(lastRecorded))
+        {
+            lastRecorded--;
+        }
+        final long saved = run(10).eventSeq();
+        lastRecorded = exchange.eventCount();
+        return saved;
     }
 
     private void assertWhole(final ReadModel model)
@@ -200,17 +223,41 @@ class RestoringEventFeedTest
     @Test
     void shouldReadThePastFromAFileThatIsOlderThanTheSnapshot()
     {
-        lastRecorded = exchange.eventCount() / 5;
-        while (!exchange.isLastOfCommand(lastRecorded))
-        {
-            lastRecorded--;
-        }
-        final long saved = run(10).eventSeq();
+        final long saved = runUntil(exchange.eventCount() / 5);
         hasSnapshot = true;
-        lastRecorded = exchange.eventCount();
         assertWhole(run(10));
         assertEquals(List.of(snapshot(0).eventSeq(), saved - 1), beginnings);
         assertEquals(Set.of(ReplayStatus.COMPLETE), replays, "the backfill continues the journal");
+    }
+
+    @Test
+    void shouldFollowTheEventsWhileTheEndOfTheBackfillFails()
+    {
+        hasSnapshot = true;
+        final long snapshotEventSeq = snapshot(0).eventSeq();
+        hasSnapshot = false;
+        runUntil(snapshotEventSeq - 100);
+        hasSnapshot = true;
+        isPastFailing = true;
+
+        assertWhole(run(10));
+        assertTrue(pastFailureCount > 0);
+        assertEquals(Set.of(ReplayStatus.COMPLETE), replays);
+    }
+
+    @Test
+    void shouldKeepItsReportsThroughARunThatCannotOpenThem() throws IOException
+    {
+        runUntil(exchange.eventCount() / 5);
+        final Path lock = directory.resolve("reports/lock");
+        Files.delete(lock);
+        Files.createDirectory(lock);
+        run(10);
+        assertEquals(Set.of(ReplayStatus.EXPIRED), replays);
+
+        Files.delete(lock);
+        assertWhole(run(10));
+        assertEquals(Set.of(ReplayStatus.COMPLETE), replays);
     }
 
     @Test
