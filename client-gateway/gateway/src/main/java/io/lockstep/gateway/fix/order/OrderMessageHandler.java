@@ -595,7 +595,9 @@ final class OrderMessageHandler
     {
         final OrderInfo named = null == name.clientOrderId() ? null : account.latestOfChain(name.clientOrderId());
         final OrderInfo order = OrderInfo.NONE == name.orderId() ? named : account.latestOfChain(name.orderId());
-        return new Found(OrderView.snapshotOf(order), name.hasBoth() && null != order && order != named);
+        final boolean isAmbiguous =
+            name.hasBoth() && null != order && (null == named || order.orderId() != named.orderId());
+        return new Found(OrderView.snapshotOf(order), isAmbiguous);
     }
 
     private void call(final Route route, final Consumer<CallResult> consumer)

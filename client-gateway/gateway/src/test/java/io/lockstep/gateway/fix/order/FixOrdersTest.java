@@ -46,7 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("system")
 class FixOrdersTest
 {
-    private static final int ACCOUNTS = 24;
+    private static final int ACCOUNTS = 25;
     private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
     private static final List<FixKey> HMAC_KEYS =
         IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.hmac("hmac" + i, 2000 + i, "READ,TRADE")).toList();
@@ -183,6 +183,25 @@ class FixOrdersTest
         assertTrue(exchange.signed(key, "POST", "/api/v3/order/cancelReplace",
             "symbol=BTCUSDT&type=LIMIT_MAKER&side=BUY&quantity=1&price=1&cancelReplaceMode=STOP_ON_FAILURE" +
             "&cancelOrderId=1&chainFilledQty=0").body().contains("-1104"));
+    }
+
+    @Test
+    void shouldRejectTheChangeOfAFilledOrderByAnEarlierIdAsTooLate()
+    {
+        try (FixClient client = exchange.logOn(ORDER_ENTRY, PLAIN, key))
+        {
+            client.send("D", "11=a", BUY, "40=2|38=2|44=100");
+            final String id = FixClient.get(client.next("8", "150=0"), 37);
+            client.send("G", "11=b|41=a", BUY, "40=2|38=1|44=100");
+            client.next("8", "150=5");
+            bob("SELL", "1", "100");
+            client.next("8", "39=2");
+
+            client.send("G", "11=c|41=a|37=" + id, BUY, "40=2|38=3|44=100");
+
+            final String text = FixClient.get(client.next("9", "39=2"), 58);
+            assertTrue(text.contains("no open order is known as a"), text);
+        }
     }
 
     @Test
