@@ -86,6 +86,17 @@ public final class ChainFollower
         return null == latest ? name.find(call.accountIn(model)) : latest;
     }
 
+    /**
+     * Completes with a copy of the order that is meant by ids which the core does not know, or with null. Only the id
+     * of a chain can mean one, because the core evicts its first order.
+     */
+    public CompletableFuture<OrderInfo> findUnknown(
+        final HttpCall call, final OrderIdentifier name, final Outcome verdict)
+    {
+        return !mayMeanChain(call, name) ? completedFuture(null) :
+            replacementAfter(call, name, verdict, () -> failedFuture(ClusterFacade.modelIsBehind()));
+    }
+
     /** Returns the ids under which the core knows the order that is meant, as far as the model has seen. */
     public OrderIdentifier latest(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {

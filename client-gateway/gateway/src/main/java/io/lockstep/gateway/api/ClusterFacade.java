@@ -228,6 +228,14 @@ public final class ClusterFacade
     public CompletableFuture<Outcome> queryIfLagging(
         final HttpCall call, final int instrumentId, final OrderIdentifier name)
     {
+        return verdictIfLagging(call, instrumentId, name)
+            .thenApply((outcome) -> null == outcome || null == outcome.order() ? null : outcome);
+    }
+
+    /** As {@link #queryIfLagging}, but an unknown order completes with its reject, which has no order. */
+    public CompletableFuture<Outcome> verdictIfLagging(
+        final HttpCall call, final int instrumentId, final OrderIdentifier name)
+    {
         if (!port.isLagging())
         {
             return completedFuture(null);
@@ -237,7 +245,9 @@ public final class ClusterFacade
 
         // The request's recvWindow does not apply, because its command may have been applied already.
         return port.submit(call.caller(), query, null, Long.MAX_VALUE, call.handOff())
-            .handle((outcome, error) -> null == outcome || null == outcome.order() ? null : outcome);
+            .handle((outcome, error) ->
+                null != outcome && (null != outcome.order() || RejectCode.UNKNOWN_ORDER == outcome.reject()) ?
+                outcome : null);
     }
 
     /** See {@link AsyncClusterClient#isLagging}. */

@@ -14,11 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import static io.lockstep.gateway.fix.FixExchange.ADMIN;
 import static io.lockstep.gateway.fix.FixExchange.ALICE;
@@ -38,6 +41,8 @@ class LaggingModelTest
     private static final String LIMIT_ORDER =
         SYMBOL + "&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=90&newClientOrderId=";
     private static final Pattern LAG = Pattern.compile("\"ageMs\":(\\d+)");
+
+    private final List<OrderScript> scripts = new ArrayList<>();
 
     @Test
     void shouldTakeCancelsAndFollowKeysWhileTheModelLags(@TempDir final Path directory)
@@ -59,6 +64,7 @@ class LaggingModelTest
             }
             place(exchange, BOB, "bob");
             exchange.ok(BOB, "GET", OPEN_ORDERS, SYMBOL);
+            scripts.clear();
             final ModelPause pause = exchange.gateway().pauseModel();
             try (pause)
             {
@@ -89,6 +95,9 @@ class LaggingModelTest
             }
             Await.until("the model has caught up", () -> 0 == lagMs(exchange));
             assertEquals("[]", exchange.ok(ALICE, "GET", OPEN_ORDERS, SYMBOL));
+            assertEquals(
+                Set.of("workingTime", "trailingTime", "preventedMatchId"),
+                scripts.stream().flatMap((script) -> script.checkClaims().stream()).collect(Collectors.toSet()));
             assertEquals(401, exchange.signed(BOB, "GET", OPEN_ORDERS, SYMBOL).statusCode());
             for (final String id : List.of("http", "socket", "legacy", "fix", "rest"))
             {
@@ -116,15 +125,16 @@ class LaggingModelTest
         return new NewKey(KeyGateway.field(created, "apiKey"), KeyGateway.field(created, "secret"));
     }
 
-    private static List<String> run(
+    private List<String> run(
         final FixExchange exchange,
         final List<NewKey> keys,
         final String name,
         final Function<OrderScript, List<String>> script)
     {
-        return keys.stream()
-            .flatMap((key) -> script.apply(new OrderScript(exchange, key, "run-" + name + keys.indexOf(key))).stream())
-            .toList();
+        final List<OrderScript> ofKeys =
+            keys.stream().map((key) -> new OrderScript(exchange, key, "run-" + name + keys.indexOf(key))).toList();
+        scripts.addAll(ofKeys);
+        return ofKeys.stream().map(script).flatMap(List::stream).toList();
     }
 
     private static void place(final FixExchange exchange, final FixKey key, final String id)

@@ -5,10 +5,15 @@ import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Requests of one key, whose responses are equal in each run, apart from ids and times. It leaves no open order. */
 final class OrderScript
@@ -20,12 +25,20 @@ final class OrderScript
         "&belowType=STOP_LOSS&belowStopPrice=50&listClientOrderId=#list&aboveClientOrderId=#above" +
         "&belowClientOrderId=#below";
     private static final long EXPIRY_MS = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(1);
+    private static final Pattern NUMBER = Pattern.compile("\"(\\w+(?<!strategy)Id|\\w+Time)\":(\\d+)");
 
+    private final Set<Claim> claims = new HashSet<>();
     private final List<String> responses = new ArrayList<>();
     private final FixExchange exchange;
     private final NewKey key;
     private final String runId;
     private int round;
+    private long firstOrderId;
+
+    /** A response's field that differs between runs, and that a query of the order has too. */
+    private record Claim(long orderId, String name, long value)
+    {
+    }
 
     /** @param runId starts each client id, in place of the character #. */
     OrderScript(final FixExchange exchange, final NewKey key, final String runId)
@@ -62,6 +75,11 @@ final class OrderScript
         askInVain("POST", ORDER + "/cancelReplace",
             BID + "94&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=#gone");
         askInVain("DELETE", ORDER, "origClientOrderId=#unknown");
+        askInVain("POST", ORDER + "/cancelReplace",
+            BID + "94&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=#unknown");
+        askInVain("POST", ORDER + "/cancelReplace", BID + "94&cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=999999");
+        askInVain("PUT", ORDER + "/amend/keepPriority", "origClientOrderId=#unknown&newQty=1");
+        askInVain("PUT", ORDER + "/amend/keepPriority", "orderId=999999&newQty=1&newClientOrderId=#none");
         return endRound();
     }
 
@@ -81,6 +99,13 @@ final class OrderScript
         amend("decremented", "3&newClientOrderId=#rest");
         cancel("rest");
 
+        place(STOP.replace("SELL", "BUY") + "stopPrice=95.5", "triggered");
+        place(BID.replace("quantity=5", "quantity=1") + "95.5", "trigger");
+        fillOne();
+        amend("triggered", "1&newClientOrderId=#working");
+        cancel("working");
+        askInVain("DELETE", "/api/v3/orderList", "orderListId=999999&listClientOrderId=#unknown");
+
         round++;
         placeList();
         place(STOP + "trailingDelta=100", "trailing");
@@ -88,6 +113,17 @@ final class OrderScript
         fillOne();
         ask("DELETE", "/api/v3/openOrders", "");
         return endRound();
+    }
+
+    /** Compares the fields that the responses mask with the model, which must be up to date. Returns their names. */
+    List<String> checkClaims()
+    {
+        for (final Claim claim : claims)
+        {
+            final String order = send("GET", ORDER, "orderId=" + claim.orderId());
+            assertTrue(order.matches(".*\"" + claim.name() + "\":" + claim.value() + "\\D.*"), claim + order);
+        }
+        return claims.stream().map(Claim::name).toList();
     }
 
     private List<String> endRound()
@@ -143,7 +179,35 @@ final class OrderScript
 
     private void record(final String json)
     {
-        responses.add(json.replace(runId, "").replaceAll("((?<!strategy)Id|Time)\":\\d+", "$1\":N"));
+        final StringBuilder masked = new StringBuilder();
+        final Matcher number = NUMBER.matcher(json.replace(runId, ""));
+        long orderId = 0;
+        while (number.find())
+        {
+            final String name = number.group(1);
+            final long value = Long.parseLong(number.group(2));
+            orderId = "orderId".equals(name) ? value : orderId;
+            number.appendReplacement(masked, "\"$1\":" + mask(new Claim(orderId, name, value)));
+        }
+        responses.add(number.appendTail(masked).toString());
+    }
+
+    private String mask(final Claim field)
+    {
+        return switch (field.name())
+        {
+            case "orderId", "orderListId" ->
+            {
+                firstOrderId = 0 == firstOrderId ? field.value() : firstOrderId;
+                yield "first+" + (field.value() - firstOrderId);
+            }
+            case "workingTime", "trailingTime", "preventedMatchId" ->
+            {
+                claims.add(field);
+                yield "claimed";
+            }
+            default -> "N";
+        };
     }
 
     private String send(final String method, final String path, final String query)

@@ -262,9 +262,15 @@ public final class CancelReplaceResource
     /** Completes with an order of the chain that is to be replaced, or with null. */
     private CompletableFuture<OrderInfo> oldOrder(final HttpCall call, final Replacement wanted)
     {
-        return cluster.queryIfLagging(call, wanted.instrument().instrumentId(), wanted.old())
-            .thenCompose((queried) -> null != queried ? completedFuture(queried.order()) :
-                cluster.read(call, (model) -> OrderView.snapshotOf(chains.find(call, model, wanted.old()))));
+        return cluster.verdictIfLagging(call, wanted.instrument().instrumentId(), wanted.old()).thenCompose((queried) ->
+        {
+            if (null == queried)
+            {
+                return cluster.read(call, (model) -> OrderView.snapshotOf(chains.find(call, model, wanted.old())));
+            }
+            return null == queried.order() ?
+                chains.findUnknown(call, wanted.old(), queried) : completedFuture(queried.order());
+        });
     }
 
     private CompletableFuture<Void> replace(

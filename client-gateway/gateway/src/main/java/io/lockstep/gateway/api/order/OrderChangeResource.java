@@ -93,10 +93,11 @@ public final class OrderChangeResource
         final boolean needsOld =
             call.dialect().namesEveryChange() || null != newClientOrderId && null == name.clientOrderId();
 
-        return cluster.queryIfLagging(call, instrument.instrumentId(), name).thenCompose((queried) ->
+        return cluster.verdictIfLagging(call, instrument.instrumentId(), name).thenCompose((queried) ->
         {
             // The query also shows whether the gateway's copy of the terms is current.
-            final boolean isOutdated = null != queried && !OrderReport.hasTerms(queried.order());
+            final boolean isOutdated =
+                null != queried && null != queried.order() && !OrderReport.hasTerms(queried.order());
             final CompletableFuture<OrderInfo> known = needsOld ? oldOrder(call, name, queried) : completedFuture(null);
 
             return known.thenCompose((old) ->
@@ -111,10 +112,14 @@ public final class OrderChangeResource
         });
     }
 
-    /** @param queried the cluster's report of the order that the ids name, or null. */
+    /** @param queried the cluster's verdict on the order that the ids name, or null. */
     private CompletableFuture<OrderInfo> oldOrder(
         final HttpCall call, final OrderIdentifier name, final Outcome queried)
     {
+        if (null != queried && null == queried.order())
+        {
+            return chains.findUnknown(call, name, queried);
+        }
         if (null == queried || chains.isReplaced(call, name, queried.order()))
         {
             return cluster.read(call, (model) -> OrderView.snapshotOf(chains.find(call, model, name)));

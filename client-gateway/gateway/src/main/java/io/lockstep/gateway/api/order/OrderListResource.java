@@ -172,7 +172,7 @@ public final class OrderListResource
     {
         final Function<OrderListView, String> clientId = (list) -> null == list ? null : list.clientListId();
 
-        return cluster.queryIfLagging(call, instrument.instrumentId(), new OrderIdentifier(listId, null))
+        return cluster.verdictIfLagging(call, instrument.instrumentId(), new OrderIdentifier(listId, null))
             .thenCompose((queried) -> null == queried ?
                 cluster.read(call, (model) -> clientId.apply(model.orderLists().find(call.accountId(), listId))) :
                 cluster.readOrders(
