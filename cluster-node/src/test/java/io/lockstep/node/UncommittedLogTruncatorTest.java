@@ -1,7 +1,9 @@
 package io.lockstep.node;
 
+import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.status.RecordingPos;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
@@ -10,13 +12,16 @@ import io.lockstep.node.integrity.TruncationGuard;
 import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.security.Principals;
 import io.lockstep.sbe.client.StateHashReportDecoder;
+import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +39,8 @@ class UncommittedLogTruncatorTest
 {
     private static final int NODES = 3;
     private static final int MESSAGE_BYTES = 10_000;
-    private static final int MESSAGES = 50;
+    /** The leader admits no more at once while it cannot commit. */
+    private static final int MESSAGES = 2;
 
     @Test
     void shouldCutWhatWasNeverAcknowledged()
@@ -55,10 +61,7 @@ class UncommittedLogTruncatorTest
             {
                 cluster.kill((leader + i) % NODES);
             }
-            for (int i = 0; i < MESSAGES; i++)
-            {
-                client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES);
-            }
+            sendUntilRecorded(client, configuration);
             cluster.kill(leader);
             cluster.leaderTimeout(Duration.ofSeconds(1));
             for (int i = 1; i < NODES; i++)
@@ -78,6 +81,32 @@ class UncommittedLogTruncatorTest
             cluster.awaitEvent(report.eventSeq());
             assertEquals(report.stateHash(), cluster.node(leader).status().stateHash());
         }
+    }
+
+    private static void sendUntilRecorded(final TestClient client, final NodeConfiguration leader)
+    {
+        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(leader.aeronDirectoryName())))
+        {
+            final long end = recordedLogPosition(aeron.countersReader()) + MESSAGES * MESSAGE_BYTES;
+            for (int i = 0; i < MESSAGES; i++)
+            {
+                client.send(new UnsafeBuffer(new byte[MESSAGE_BYTES]), MESSAGE_BYTES);
+            }
+            Await.until("the leader has recorded them", () -> recordedLogPosition(aeron.countersReader()) >= end);
+        }
+    }
+
+    private static long recordedLogPosition(final CountersReader counters)
+    {
+        final MutableLong position = new MutableLong();
+        counters.forEach((id, typeId, key, label) ->
+        {
+            if (RecordingPos.RECORDING_POSITION_TYPE_ID == typeId && label.contains("alias=log"))
+            {
+                position.set(Math.max(position.get(), counters.getCounterValue(id)));
+            }
+        });
+        return position.get();
     }
 
     /** What a node does when it starts, between its archive and its consensus module. */
