@@ -5,6 +5,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.StandbySnapshotDecoder;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
@@ -24,9 +25,14 @@ import java.nio.ByteOrder;
  * A receive endpoint that drops datagrams in which a frame or a request declares more bytes than it contains. Aeron
  * checks neither length. Aeron Cluster and Aeron Archive allocate a buffer of the declared length before they
  * authenticate the sender, so a declared length of 2 GB would kill the node.
+ * <p>
+ * It also drops requests' padding that no message causes. The driver zeroes all that a padding frame's header declares.
  */
 public final class DatagramLengthFilter extends SelectedReceiveEndpoint
 {
+    /** The log takes messages of up to 2 MiB, and the smallest MTU doubles their length. */
+    static final int MAX_PADDING_LENGTH = 4 * 1024 * 1024;
+
     private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
     private static final int ARCHIVE_STREAM_ID = AeronArchive.Configuration.controlStreamId();
@@ -101,7 +107,9 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
             if (frameLength > remaining)
             {
                 // Only the header of a padding frame is sent.
-                return isPadding && frameLength <= LogBufferDescriptor.TERM_MAX_LENGTH;
+                return isPadding && (hasRequests ?
+                    isCausedByMessage((long)termOffset + frame, frameLength) :
+                    frameLength <= LogBufferDescriptor.TERM_MAX_LENGTH);
             }
             final int flags = buffer.getByte(frame + DataHeaderFlyweight.FLAGS_FIELD_OFFSET);
             if (hasRequests && 0 != (flags & BEGIN) && !(isPadding && HEADER_LENGTH == frameLength) &&
@@ -112,6 +120,15 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
             frame += BitUtil.align(frameLength, FRAME_ALIGNMENT);
         }
         return true;
+    }
+
+    /** Padding replaces an aborted claim, or a message that did not fit into the rest of its term. */
+    private static boolean isCausedByMessage(final long termOffset, final int paddingLength)
+    {
+        final long end = termOffset + paddingLength;
+        // A message has at most an eighth of a term, and a quarter with its headers.
+        return paddingLength <= Configuration.MAX_UDP_PAYLOAD_LENGTH ||
+            1 == Long.bitCount(end) && paddingLength <= Math.min(end / 4, MAX_PADDING_LENGTH);
     }
 
     private static boolean isSound(

@@ -126,6 +126,21 @@ class DatagramLengthFilterTest
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0, 65504, true", "0, 65536, false", "0, 16777216, false", "786432, 262144, true", "786400, 262144, false",
+        "524288, 524288, false", "130023424, 4194304, true", "117440512, 16777216, false"})
+    void shouldPassOnlyThePaddingThatARequestCanCause(final int termOffset, final int length, final boolean isSound)
+    {
+        frame(0, length - BODY, WHOLE);
+        datagram.putByte(DataHeaderFlyweight.TYPE_FIELD_OFFSET, (byte)DataHeaderFlyweight.HDR_TYPE_PAD);
+        datagram.putInt(DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, termOffset, ByteOrder.LITTLE_ENDIAN);
+
+        assertEquals(isSound, DatagramLengthFilter.isSound(INGRESS, datagram, BODY));
+        assertEquals(isSound, DatagramLengthFilter.isSound(ARCHIVE, datagram, BODY));
+        assertTrue(DatagramLengthFilter.isSound(7, datagram, BODY), "a recording may have any padding");
+    }
+
     @Test
     void shouldPassAHeartbeat()
     {
