@@ -1,7 +1,6 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.Aeron;
-import io.aeron.CommonContext;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.archive.Archive;
@@ -135,10 +134,10 @@ public final class ArchiveRequestGuard implements AuthorisationService
             throw Reflection.unreachable(ex);
         }
         final int templateId = header.templateId();
+        final long imageId = ((Image)frame.context()).correlationId();
         if (ConnectRequestDecoder.TEMPLATE_ID == templateId || AuthConnectRequestDecoder.TEMPLATE_ID == templateId)
         {
-            final boolean isLocal = CommonContext.IPC_CHANNEL.equals(((Image)frame.context()).sourceIdentity());
-            if (isLocal || buffers.admitsRequest(context.controlTermBufferLength()))
+            if (buffers.admitsRequest(imageId))
             {
                 forwardFiltered(request, length, frame);
             }
@@ -146,7 +145,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
         else if (!isFromNode &&
             (ReplayRequestDecoder.TEMPLATE_ID == templateId || BoundedReplayRequestDecoder.TEMPLATE_ID == templateId))
         {
-            if (!buffers.admitsRequest(EventStream.TERM_LENGTH))
+            if (!buffers.admitsRequest(imageId))
             {
                 // Aeron then answers as it does at the limit of replays.
                 context.maxConcurrentReplays(0);
@@ -181,7 +180,12 @@ public final class ArchiveRequestGuard implements AuthorisationService
             return false;
         }
         final Object session = Reflection.read(info, "controlSession");
-        isFromNode = isNode.test((byte[])Reflection.read(session, "encodedPrincipal"));
+        final byte[] principal = (byte[])Reflection.read(session, "encodedPrincipal");
+        if (null != principal)
+        {
+            buffers.onAuthenticated(sender.correlationId());
+        }
+        isFromNode = isNode.test(principal);
         if (isFromNode)
         {
             context.maxConcurrentReplays(maxReplays + RESERVED_CHECKS + RESERVED_REPLAYS);

@@ -1,32 +1,39 @@
 package io.lockstep.aeronpatch;
 
+import io.aeron.Aeron;
 import io.aeron.driver.buffer.RawLog;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.lockstep.aeronpatch.LogBufferBudget.Priority;
-import io.lockstep.aeronpatch.LogBufferBudget.Store;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /**
- * A log buffer that holds its reservation until it is freed. The driver writes an image's metadata before it reveals
- * the stream, so a scratch buffer holds it until the log is placed. Only the driver's conductor changes it.
+ * A sparse log buffer that knows how much of it has been touched. Any thread may read its priority and authenticate it.
+ * All else runs on the driver's conductor.
  */
 final class BudgetedLog implements RawLog
 {
-    private final LogBufferBudget budget;
-    private final int termLength;
-    private UnsafeBuffer metaData;
-    private RawLog file;
-    private Store store;
-    private long reservedBytes;
+    private static final long SESSION_BYTES = length(LogBufferAllocator.SESSION_TERM_LENGTH);
 
-    BudgetedLog(final LogBufferBudget budget, final int termLength, final UnsafeBuffer scratch)
+    private final LogBufferBudget budget;
+    private final long id;
+    private final RawLog file;
+    private final boolean isImage;
+    private volatile Priority priority = Priority.NODE;
+    private Consumer<String> evictor;
+    private long startPosition = Aeron.NULL_VALUE;
+    private long imagePosition;
+    private long usedBytes;
+    private boolean isEvicted;
+
+    BudgetedLog(final LogBufferBudget budget, final long id, final RawLog file, final boolean isImage)
     {
-        scratch.setMemory(0, scratch.capacity(), (byte)0);
-        metaData = scratch;
         this.budget = budget;
-        this.termLength = termLength;
+        this.id = id;
+        this.file = file;
+        this.isImage = isImage;
     }
 
     static long length(final int termLength)
@@ -34,40 +41,96 @@ final class BudgetedLog implements RawLog
         return LogBufferDescriptor.computeLogLength(termLength, LogBufferDescriptor.PAGE_MIN_SIZE);
     }
 
-    void place(final RawLog newFile, final Store itsStore, final long bytes)
+    /** @param itsEvictor stops the buffer's growth, has it freed, and logs the reason that it is given. */
+    void classify(final Priority itsPriority, final Consumer<String> itsEvictor)
     {
-        newFile.metaData().putBytes(0, metaData, 0, metaData.capacity());
-        metaData = newFile.metaData();
-        file = newFile;
-        store = itsStore;
-        reservedBytes = bytes;
-        budget.reserve(store, bytes, 1);
+        priority = itsPriority;
+        evictor = itsEvictor;
     }
 
-    /** Whether this many bytes may be touched. If they are not reserved yet, it tries to reserve a step more. */
-    boolean tryGrow(final long bytes, final long stepBytes)
+    void authenticate()
     {
-        if (bytes <= reservedBytes)
+        if (Priority.ANONYMOUS == priority)
         {
-            return true;
+            priority = Priority.CLIENT;
         }
-        final long moreBytes = Math.min(bytes + stepBytes, length(termLength)) - reservedBytes;
-        if (moreBytes > 0)
+    }
+
+    Priority priority()
+    {
+        final Priority given = priority;
+        return Priority.CLIENT == given && isImage && usedBytes > SESSION_BYTES ? Priority.LARGE_TERMS : given;
+    }
+
+    long id()
+    {
+        return id;
+    }
+
+    void onReceived(final long acknowledgedPosition, final long highestPosition)
+    {
+        startPosition = Aeron.NULL_VALUE == startPosition ? acknowledgedPosition : startPosition;
+        imagePosition = highestPosition;
+    }
+
+    /** Renews {@link #usedBytes}, and returns whether it has grown. */
+    boolean measure()
+    {
+        long position = imagePosition;
+        if (!isImage)
         {
-            if (!budget.fitsOnDisk(Priority.LARGE_TERMS, moreBytes))
-            {
-                return false;
-            }
-            budget.reserve(store, moreBytes, 0);
-            reservedBytes += moreBytes;
+            final long tail = LogBufferDescriptor.rawTailVolatile(metaData());
+            position = LogBufferDescriptor.computePosition(
+                LogBufferDescriptor.termId(tail), LogBufferDescriptor.termOffset(tail, termLength()),
+                LogBufferDescriptor.positionBitsToShift(termLength()), LogBufferDescriptor.initialTermId(metaData()));
+            startPosition = Aeron.NULL_VALUE == startPosition ? position : startPosition;
         }
-        return true;
+        final long before = usedBytes;
+        usedBytes = Math.min(position - startPosition, length(termLength()));
+        return usedBytes > before;
+    }
+
+    /** Padding counts, because the driver touches it when it cleans the term. */
+    long usedBytes()
+    {
+        return usedBytes;
+    }
+
+    /** What this buffer may still touch without an eviction being able to stop it. Small ones live off the reserve. */
+    long owedBytes()
+    {
+        if (isEvicted || termLength() < LogBufferAllocator.LOG_TERM_LENGTH)
+        {
+            return 0;
+        }
+        final long untouchedBytes = length(termLength()) - usedBytes;
+        if (Priority.NODE == priority)
+        {
+            return untouchedBytes;
+        }
+        // A publisher may run half a term ahead of the conductor.
+        return isImage ? 0 : Math.min(untouchedBytes, termLength() / 2);
+    }
+
+    boolean isEvicted()
+    {
+        return isEvicted;
+    }
+
+    void evict(final String reason)
+    {
+        if (!isEvicted)
+        {
+            isEvicted = true;
+            LogBufferDescriptor.isPublicationRevoked(metaData(), true);
+            evictor.accept(reason);
+        }
     }
 
     @Override
     public int termLength()
     {
-        return termLength;
+        return file.termLength();
     }
 
     @Override
@@ -79,7 +142,7 @@ final class BudgetedLog implements RawLog
     @Override
     public UnsafeBuffer metaData()
     {
-        return metaData;
+        return file.metaData();
     }
 
     @Override
@@ -97,20 +160,14 @@ final class BudgetedLog implements RawLog
     @Override
     public boolean free()
     {
-        if (null != store && file.free())
-        {
-            budget.reserve(store, -reservedBytes, -1);
-            store = null;
-        }
-        return null == store;
+        budget.remove(this);
+        return file.free();
     }
 
     @Override
     public void close()
     {
-        if (!free())
-        {
-            file.close();
-        }
+        budget.remove(this);
+        file.close();
     }
 }

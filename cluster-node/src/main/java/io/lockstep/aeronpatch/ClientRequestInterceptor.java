@@ -1,6 +1,7 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.ControlledFragmentAssembler;
+import io.aeron.Image;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
@@ -11,6 +12,7 @@ import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
 
 import java.lang.reflect.Field;
 import java.util.function.UnaryOperator;
@@ -27,6 +29,7 @@ public final class ClientRequestInterceptor
     private final Admission admission;
     private final LogBufferAllocator buffers;
     private final ReplyChannelFilter channelFilter;
+    private final IngressLogonTracker logons;
 
     /** Decides when a command enters the log. A command that is not admitted is offered again. */
     public interface Admission
@@ -37,8 +40,9 @@ public final class ClientRequestInterceptor
 
     private ClientRequestInterceptor(
         final ControlledFragmentHandler ingress, final Admission admission, final LogBufferAllocator buffers,
-        final String members)
+        final String members, final Long2ObjectHashMap<?> openSessionById)
     {
+        logons = new IngressLogonTracker(openSessionById, buffers);
         channelFilter = new ReplyChannelFilter(ClusterMember.ingressEndpoints(ClusterMember.parse(members)));
         this.buffers = buffers;
         this.ingress = ingress;
@@ -63,7 +67,8 @@ public final class ClientRequestInterceptor
             final Field assembler = Reflection.field(adapter.getClass(), "udpFragmentAssembler");
             final ControlledFragmentHandler ingress = ((ControlledFragmentAssembler)assembler.get(adapter)).delegate();
             final ClientRequestInterceptor interceptor = new ClientRequestInterceptor(
-                filter.apply(ingress), admission, buffers, consensusModule.context().clusterMembers());
+                filter.apply(ingress), admission, buffers, consensusModule.context().clusterMembers(),
+                (Long2ObjectHashMap<?>)Reflection.read(Reflection.read(agent, "sessionManager"), "sessionByIdMap"));
             assembler.set(adapter, new ControlledFragmentAssembler(interceptor::onIngress));
 
             ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->
@@ -72,7 +77,7 @@ public final class ClientRequestInterceptor
                 {
                     next.onFragment(buffer, offset, length, frame);
                 }
-                else if (buffers.admitsRequest(LogBufferAllocator.SESSION_TERM_LENGTH))
+                else if (buffers.admitsRequest(imageId(frame)))
                 {
                     final DirectBuffer query = interceptor.channelFilter.filterRequest(buffer, offset, length);
                     next.onFragment(query, 0, query.capacity(), frame);
@@ -89,13 +94,14 @@ public final class ClientRequestInterceptor
         final DirectBuffer buffer, final int offset, final int length, final Header frame)
     {
         final int templateId = header.wrap(buffer, offset).templateId();
+        logons.onRequest(templateId, buffer, offset, length, imageId(frame));
         if (SessionMessageHeaderDecoder.TEMPLATE_ID == templateId && !admission.admit(frame.sessionId(), length))
         {
             return ControlledFragmentHandler.Action.ABORT;
         }
         if (SessionConnectRequestDecoder.TEMPLATE_ID == templateId)
         {
-            if (!buffers.admitsRequest(LogBufferAllocator.SESSION_TERM_LENGTH))
+            if (!buffers.admitsRequest(imageId(frame)))
             {
                 return ControlledFragmentHandler.Action.CONTINUE;
             }
@@ -103,6 +109,11 @@ public final class ClientRequestInterceptor
             return ingress.onFragment(request, 0, request.capacity(), frame);
         }
         return ingress.onFragment(buffer, offset, length, frame);
+    }
+
+    private static long imageId(final Header frame)
+    {
+        return ((Image)frame.context()).correlationId();
     }
 
     private boolean isQuery(final DirectBuffer buffer, final int offset)

@@ -6,8 +6,10 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.CongestionControl;
+import io.aeron.driver.DriverConductor;
 import io.aeron.driver.FlowControlSupplier;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.StaticWindowCongestionControl;
 import io.aeron.driver.buffer.FileStoreLogFactory;
 import io.aeron.driver.buffer.LogFactory;
@@ -15,15 +17,8 @@ import io.aeron.driver.buffer.RawLog;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.exceptions.AeronEvent;
-import io.aeron.exceptions.StorageSpaceException;
-import io.aeron.logbuffer.LogBufferDescriptor;
 import io.lockstep.aeronpatch.LogBufferBudget.Priority;
-import io.lockstep.aeronpatch.LogBufferBudget.Store;
-import org.agrona.BitUtil;
-import org.agrona.BufferUtil;
-import org.agrona.IoUtil;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.status.CountersManager;
 import org.slf4j.Logger;
@@ -31,54 +26,56 @@ import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 
 /**
- * Places the log buffers of a node's media driver within a {@link LogBufferBudget}: in shared memory while they fit
- * there, and then in a folder on disk. The driver tells its clients each file's name.
- * <p>
- * A sender chooses its image's term length. On disk, an image with large terms reserves only what it has received,
- * because a quiet client never touches the rest. It is disconnected if it cannot grow.
+ * Creates the log buffers of a node's media driver, always sparse, and gives each its priority in a
+ * {@link LogBufferBudget}.
  * <p>
  * Aeron leaks the socket of a publication that fails. So the request for one is rejected instead, by
- * {@link #admitsRequest}, which any thread may call. All else runs on the driver's conductor.
+ * {@link #admitsRequest}. Any thread may call the package-private methods. All else runs on the driver's conductor.
  */
 public final class LogBufferAllocator implements LogFactory
 {
-    /** The term length of replies. Images with longer terms have the lowest priority. */
+    /** The term length of replies, and the one that clients should send with. */
     public static final int SESSION_TERM_LENGTH = 1024 * 1024;
+    public static final int LOG_TERM_LENGTH = 16 * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogBufferAllocator.class);
     private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
     private static final int ARCHIVE_STREAM_ID = AeronArchive.Configuration.controlStreamId();
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
+    /** A buffer takes up to nine of the driver's 65,536 counters. */
+    private static final int MAX_BUFFERS = 5_000;
     /** The budget does not see the publications that wait in the driver's command queue. This is a few hundred. */
     private static final int MAX_QUEUED_BYTES = 64 * 1024;
+    /** Aeron accepts half a term beyond the window, and would then clean all of it in one duty cycle. */
+    private static final int MAX_OVERRUN_BYTES = 2 * DatagramLengthFilter.MAX_PADDING_LENGTH;
     private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final AtomicLong nextDiskWarningNs = new AtomicLong(System.nanoTime());
-    private final AtomicLong nextRejectWarningNs = new AtomicLong(System.nanoTime());
-    private final UnsafeBuffer scratch = new UnsafeBuffer(
-        BufferUtil.allocateDirectAligned(LogBufferDescriptor.LOG_META_DATA_LENGTH, BitUtil.CACHE_LINE_LENGTH));
+    private final AtomicLong nextWarningNs = new AtomicLong(System.nanoTime());
     private final LogBufferBudget budget;
-    private final File diskDir;
+    private final MemberAddressTracker members;
     private MediaDriver.Context context;
-    private long clientPublicationId = Aeron.NULL_VALUE;
+    private LogFactory files;
+    private long newestPublicationId = Aeron.NULL_VALUE;
     private BudgetedLog newestImage;
+    private UdpChannel newestChannel;
+    private int newestStreamId;
 
-    /** @param diskDir exists only while it is needed, and belongs to this driver alone. */
-    public LogBufferAllocator(final File aeronDir, final File diskDir)
+    public LogBufferAllocator(final File aeronDir, final Collection<String> memberHosts)
     {
-        this(diskDir, new LogBufferBudget(
-            () -> nearestExisting(aeronDir).getUsableSpace(), () -> nearestExisting(diskDir).getUsableSpace()));
+        this(new LogBufferBudget(nearestExisting(aeronDir).getTotalSpace(),
+            () -> freeBytes(aeronDir), MAX_BUFFERS), memberHosts);
     }
 
-    LogBufferAllocator(final File diskDir, final LogBufferBudget budget)
+    LogBufferAllocator(final LogBufferBudget budget, final Collection<String> memberHosts)
     {
-        this.diskDir = diskDir;
         this.budget = budget;
+        members = new MemberAddressTracker(memberHosts);
     }
 
     /** A file that does not exist reports no space. */
@@ -88,11 +85,17 @@ public final class LogBufferAllocator implements LogFactory
         return absolute.exists() ? absolute : nearestExisting(absolute.getParentFile());
     }
 
-    /** Also deletes the buffers that a crash has left on disk. */
+    /** The directory may be deleted under a running node, as by systemd's RemoveIPC. */
+    private static long freeBytes(final File aeronDir)
+    {
+        final long bytes = aeronDir.getUsableSpace();
+        return bytes > 0 ? bytes : nearestExisting(aeronDir).getUsableSpace();
+    }
+
     public MediaDriver.Context install(final MediaDriver.Context driver)
     {
-        close();
         context = driver;
+        files = null;
         try
         {
             Reflection.field(MediaDriver.Context.class, "logFactory").set(driver, this);
@@ -102,72 +105,100 @@ public final class LogBufferAllocator implements LogFactory
             throw Reflection.unreachable(ex);
         }
         return driver
-            .unicastFlowControlSupplier(notingClients(Configuration.unicastFlowControlSupplier()))
-            .multicastFlowControlSupplier(notingClients(Configuration.multicastFlowControlSupplier()))
-            .congestControlSupplier(this::placeImage);
+            .nameResolver(members)
+            .unicastFlowControlSupplier(notingChannel(Configuration.unicastFlowControlSupplier()))
+            .multicastFlowControlSupplier(notingChannel(Configuration.multicastFlowControlSupplier()))
+            .congestControlSupplier(this::admitImage);
     }
 
-    /** Whether there is room for a publication to a client. If not, it logs why. */
-    public boolean admitsRequest(final int termLength)
+    /** Whether there is room for a publication that answers a request from this image. If not, it logs why. */
+    boolean admitsRequest(final long imageId)
     {
-        final long length = BudgetedLog.length(termLength);
-        final int queuedBytes = ((RingBuffer)ofContext("toDriverCommands")).size();
-        if (queuedBytes > MAX_QUEUED_BYTES)
+        final BudgetedLog image = budget.find(imageId);
+        final Priority priority = null == image ? Priority.CLIENT : image.priority();
+        final int queuedBytes = ((RingBuffer)read(context, "toDriverCommands")).size();
+        // Clients fill the queue to their limit, so a peer has twice as much.
+        final int limitBytes = Priority.PEER == priority ? 2 * MAX_QUEUED_BYTES : MAX_QUEUED_BYTES;
+        final String lack = Priority.NODE != priority && queuedBytes > limitBytes ?
+            "the media driver has " + queuedBytes + " bytes of commands queued, and the limit is " + limitBytes :
+            budget.lack(priority);
+        if (null != lack)
         {
-            warn(nextRejectWarningNs, () -> "rejected a request for a session or a replay: the media driver has " +
-                queuedBytes + " bytes of commands queued, and the limit is " + MAX_QUEUED_BYTES);
-            return false;
+            final long nowNs = System.nanoTime();
+            final long dueNs = nextWarningNs.get();
+            if (nowNs - dueNs >= 0 && nextWarningNs.compareAndSet(dueNs, nowNs + WARNING_INTERVAL_NS))
+            {
+                LOG.warn("rejected a request for a session or a replay: {}", lack);
+            }
         }
-        if (null == budget.find(Priority.CLIENT, length, length))
+        return null == lack;
+    }
+
+    boolean exists(final long imageId)
+    {
+        return null != budget.find(imageId);
+    }
+
+    /** This image is then evicted only after those whose senders have not logged on. */
+    void onAuthenticated(final long imageId)
+    {
+        final BudgetedLog image = budget.find(imageId);
+        if (null != image)
         {
-            warn(nextRejectWarningNs,
-                () -> "rejected a request for a session or a replay: " + lack(Priority.CLIENT, termLength));
-            return false;
+            image.authenticate();
         }
-        return true;
     }
 
     /** The driver asks for a UDP publication's flow control just before its buffer. */
-    private FlowControlSupplier notingClients(final FlowControlSupplier supplier)
+    private FlowControlSupplier notingChannel(final FlowControlSupplier supplier)
     {
         return (channel, streamId, registrationId) ->
         {
-            if (StoredRecording.LOG_STREAM_ID != streamId && CONSENSUS_STREAM_ID != streamId)
-            {
-                clientPublicationId = registrationId;
-            }
+            newestPublicationId = registrationId;
+            newestChannel = channel;
+            newestStreamId = streamId;
             return supplier.newInstance(channel, streamId, registrationId);
         };
     }
 
     @Override
-    public RawLog newPublication(final long correlationId, final int termLength, final boolean isSparse)
+    public RawLog newPublication(final long id, final int termLength, final boolean isSparse)
     {
-        final long length = BudgetedLog.length(termLength);
-        Store store = clientPublicationId == correlationId ? budget.find(Priority.CLIENT, length, length) : null;
-        if (null == store)
-        {
-            store = budget.find(Priority.NODE, length, length);
-        }
-        if (null == store)
-        {
-            throw new StorageSpaceException("cannot create a publication: " + lack(Priority.NODE, termLength));
-        }
         // A session that an earlier release has opened may still ask for a file that is not sparse.
-        final BudgetedLog log = new BudgetedLog(budget, termLength, scratch);
-        log.place(filesIn(store).newPublication(correlationId, termLength, true), store, length);
-        return log;
+        final BudgetedLog log = new BudgetedLog(budget, id, files().newPublication(id, termLength, true), false);
+        if (newestPublicationId == id)
+        {
+            final String channel = newestChannel.originalUriString();
+            log.classify(priorityOfPublication(newestChannel, newestStreamId), (reason) ->
+            {
+                LOG.warn("closed the stream to {}, whose buffer uses {} bytes: {}", channel, log.usedBytes(), reason);
+                stopPublication(id);
+            });
+        }
+        return budget.add(log);
+    }
+
+    private Priority priorityOfPublication(final UdpChannel channel, final int streamId)
+    {
+        final boolean isToMember = members.isMember(channel.remoteData());
+        // The leader's log has a tag, which a client's channel loses in the filter.
+        if (channel.hasTag() ||
+            isToMember && (StoredRecording.LOG_STREAM_ID == streamId || CONSENSUS_STREAM_ID == streamId))
+        {
+            return Priority.NODE;
+        }
+        return isToMember ? Priority.PEER : Priority.CLIENT;
     }
 
     @Override
-    public RawLog newImage(final long correlationId, final int termLength, final boolean isSparse)
+    public RawLog newImage(final long id, final int termLength, final boolean isSparse)
     {
-        newestImage = new BudgetedLog(budget, termLength, scratch);
+        newestImage = new BudgetedLog(budget, id, files().newImage(id, termLength, true), true);
         return newestImage;
     }
 
     /** The driver asks for an image's congestion control just after its buffer, and drops the image on an exception. */
-    private CongestionControl placeImage(
+    private CongestionControl admitImage(
         final long imageId,
         final UdpChannel channel,
         final int streamId,
@@ -180,30 +211,25 @@ public final class LogBufferAllocator implements LogFactory
         final MediaDriver.Context driver,
         final CountersManager counters)
     {
-        final BudgetedLog log = newestImage;
-        final Priority priority = priorityOfImage(streamId, termLength);
-        final long length = BudgetedLog.length(termLength);
-        final long lengthOnDisk = Priority.LARGE_TERMS == priority ? BudgetedLog.length(SESSION_TERM_LENGTH) : length;
-        final long sharedBytes = driver.aeronDirectory().getTotalSpace();
-        if (Priority.LARGE_TERMS == priority && length > sharedBytes)
+        final Priority priority = priorityOfImage(streamId, termLength, source);
+        budget.poll(driver.nanoClock().nanoTime(), 0);
+        final String lack = budget.lack(priority);
+        if (null != lack)
         {
-            // Aeron rejects these too. Its conductor may clean a whole term at once.
-            throw new AeronEvent("rejected a connection from " + source + ": term-length=" + termLength + " needs " +
-                length + " bytes, and the whole shared memory has " + sharedBytes);
+            throw new AeronEvent("rejected a connection from " + source + ": " + lack);
         }
-        final Store store = budget.find(priority, length, lengthOnDisk);
-        if (null == store)
+        final BudgetedLog log = budget.add(newestImage);
+        log.classify(priority, (reason) ->
         {
-            throw new AeronEvent("rejected a connection from " + source + ": " + lack(priority, termLength));
-        }
-        log.place(filesIn(store).newImage(imageId, termLength, true),
-            store, Store.DISK == store ? lengthOnDisk : length);
+            LOG.warn("disconnected {}, whose buffer with term-length={} uses {} bytes: {}",
+                source, termLength, log.usedBytes(), reason);
+            rejectImage(imageId, "disconnected with term-length=" + termLength + ": " + reason);
+        });
 
         return new StaticWindowCongestionControl(imageId, channel, streamId, sessionId, termLength, mtuLength,
             controlAddress, source, clock, driver, counters)
         {
-            private long joinPosition = Aeron.NULL_VALUE;
-            private boolean isGrowing = Store.DISK == store && lengthOnDisk < length;
+            private long lastConsumed = Long.MAX_VALUE;
 
             @Override
             public long onTrackRebuild(
@@ -215,44 +241,42 @@ public final class LogBufferAllocator implements LogFactory
                 final long rebuilt,
                 final boolean hasLoss)
             {
-                if (isGrowing)
+                log.onReceived(acknowledged, Math.max(highest, rebuilt));
+                final long overrunBytes = highest - acknowledged - maxWindowLength();
+                if (overrunBytes > MAX_OVERRUN_BYTES && Priority.NODE != priority && !log.isEvicted())
                 {
-                    joinPosition = Aeron.NULL_VALUE == joinPosition ? acknowledged : joinPosition;
-                    // The margin covers what arrives until the next duty cycle.
-                    final long bytes = Math.max(highest, rebuilt) - joinPosition + SESSION_TERM_LENGTH;
-                    if (!log.tryGrow(bytes, SESSION_TERM_LENGTH))
-                    {
-                        isGrowing = false;
-                        disconnect(imageId, source, termLength);
-                    }
+                    log.evict("it sent " + overrunBytes + " bytes beyond its window, and the limit is " +
+                        MAX_OVERRUN_BYTES);
                 }
+                budget.poll(nowNs, consumed > lastConsumed ? consumed - lastConsumed : 0);
+                lastConsumed = consumed;
                 return super.onTrackRebuild(nowNs, consumed, acknowledged, highest, rebuiltBefore, rebuilt, hasLoss);
             }
         };
     }
 
-    private static Priority priorityOfImage(final int streamId, final int termLength)
+    private Priority priorityOfImage(final int streamId, final int termLength, final InetSocketAddress source)
     {
-        if (INGRESS_STREAM_ID != streamId && ARCHIVE_STREAM_ID != streamId && CONSENSUS_STREAM_ID != streamId)
+        if (ARCHIVE_STREAM_ID == streamId || CONSENSUS_STREAM_ID == streamId)
         {
-            return Priority.NODE;
+            if (termLength > SESSION_TERM_LENGTH)
+            {
+                return Priority.ANONYMOUS;
+            }
+            // A member may send from another address than it listens on, and consensus has no logon.
+            return CONSENSUS_STREAM_ID == streamId || members.isMember(source) ? Priority.PEER : Priority.ANONYMOUS;
         }
-        if (termLength > SESSION_TERM_LENGTH)
-        {
-            return Priority.LARGE_TERMS;
-        }
-        return CONSENSUS_STREAM_ID == streamId ? Priority.PEER : Priority.CLIENT;
+        return INGRESS_STREAM_ID == streamId ? Priority.ANONYMOUS : Priority.NODE;
     }
 
     /** The receiver ignores the image's datagrams from now on, and sends the reason to its sender. */
-    private void disconnect(final long imageId, final InetSocketAddress source, final int termLength)
+    private void rejectImage(final long imageId, final String reason)
     {
-        LOG.warn("disconnected {}: {}", source, lack(Priority.LARGE_TERMS, termLength));
-        final Object receiver = ofContext("receiverProxy");
+        final Object receiver = read(context, "receiverProxy");
         try
         {
-            Reflection.method(receiver.getClass(), "rejectImage", long.class, long.class, String.class).invoke(
-                receiver, imageId, 0L, "the node has no room for term-length=" + termLength + "; use term-length=1m");
+            Reflection.method(receiver.getClass(), "rejectImage", long.class, long.class, String.class)
+                .invoke(receiver, imageId, 0L, reason);
         }
         catch (final ReflectiveOperationException ex)
         {
@@ -260,38 +284,37 @@ public final class LogBufferAllocator implements LogFactory
         }
     }
 
-    private LogFactory filesIn(final Store store)
+    /** The driver's timer would act on the revocation only after a second, in which a replay fills its buffer. */
+    private void stopPublication(final long id)
     {
-        if (Store.DISK == store)
+        final DriverConductor conductor =
+            (DriverConductor)read(read(context, "driverConductorProxy"), "driverConductor");
+        for (final Object publication : (List<?>)read(conductor, "networkPublications"))
         {
-            warn(nextDiskWarningNs, () -> "new log buffers go to " + diskDir + ", which is slower: " +
-                budget.describe(Priority.CLIENT) + "; enlarge the shared memory, or have clients use term-length=1m");
-        }
-        return new FileStoreLogFactory(
-            Store.DISK == store ? diskDir.getPath() : context.aeronDirectoryName(), context.filePageSize(), false, 0,
-            context.errorHandler(), context.systemCounters().get(SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED));
-    }
-
-    private String lack(final Priority priority, final int termLength)
-    {
-        return "no room for three terms of term-length=" + termLength + ", because " + budget.describe(priority);
-    }
-
-    private static void warn(final AtomicLong nextNs, final Supplier<String> message)
-    {
-        final long nowNs = System.nanoTime();
-        final long dueNs = nextNs.get();
-        if (nowNs - dueNs >= 0 && nextNs.compareAndSet(dueNs, nowNs + WARNING_INTERVAL_NS))
-        {
-            LOG.warn(message.get());
+            if (id == (Long)read(publication, "registrationId"))
+            {
+                ((NetworkPublication)publication)
+                    .onTimeEvent(context.nanoClock().nanoTime(), context.epochClock().time(), conductor);
+            }
         }
     }
 
-    private Object ofContext(final String field)
+    /** The driver's directory and counters exist only once it has started. */
+    private LogFactory files()
+    {
+        if (null == files)
+        {
+            files = new FileStoreLogFactory(context.aeronDirectoryName(), context.filePageSize(), false, 0,
+                context.errorHandler(), context.systemCounters().get(SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED));
+        }
+        return files;
+    }
+
+    private static Object read(final Object owner, final String field)
     {
         try
         {
-            return Reflection.read(context, field);
+            return Reflection.read(owner, field);
         }
         catch (final ReflectiveOperationException ex)
         {
@@ -302,6 +325,5 @@ public final class LogBufferAllocator implements LogFactory
     @Override
     public void close()
     {
-        IoUtil.delete(diskDir, true);
     }
 }

@@ -1,109 +1,168 @@
 package io.lockstep.aeronpatch;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Accounts for the log buffers of one media driver. They are sparse files, and a process dies if it touches a page that
- * the file system cannot back. So the space is reserved first. Thread-safe.
+ * Keeps a reserve of shared memory free, by evicting the log buffers of clients. The buffers are sparse files, and a
+ * process dies if it touches a page that the file system cannot back.
+ * <p>
+ * The spare memory is the file system's free space, less what the node's own streams will still touch. Below the
+ * reserve, the largest buffers of the lowest priority are evicted. Their memory returns only after Aeron's linger. So
+ * each priority also has a floor within the reserve, below which a buffer is evicted as soon as it grows.
+ * <p>
+ * Any thread may call {@link #find} and {@link #lack}. All else runs on the driver's conductor.
  */
 final class LogBufferBudget
 {
-    /** The mark files and the loss report, which are sparse too. */
-    static final long OTHER_FILES_BYTES = 16L << 20;
+    /** It holds the log of the next leadership term. */
+    static final long RESERVE_BYTES = 64L << 20;
+    /** A logon takes less, and evicting such a buffer would gain nothing. */
+    static final long NEGLIGIBLE_BYTES = 32 * 1024;
 
-    private static final int PERCENT = 100;
-    private static final long UNKNOWN = -1;
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long CHECK_INTERVAL_BYTES = 4L << 20;
+    private static final int EIGHTHS = 8;
+    private static final Comparator<BudgetedLog> EVICTION_ORDER = Comparator.comparing(BudgetedLog::priority)
+        .thenComparing(Comparator.comparingLong(BudgetedLog::usedBytes).reversed());
 
-    private final LongSupplier freeMemoryBytes;
-    private final LongSupplier freeDiskBytes;
-    private final long[] reservedBytes = new long[Store.values().length];
-    private long memoryBytes = UNKNOWN;
-    private int count;
+    private final List<BudgetedLog> logs = new ArrayList<>();
+    private final Map<Long, BudgetedLog> logById = new ConcurrentHashMap<>();
+    private final LongSupplier freeBytes;
+    private final long reserveBytes;
+    private final long maxOwedBytes;
+    private final int maxCount;
+    private volatile long spareBytes = Long.MAX_VALUE;
+    private long checkedNs;
+    private long uncheckedBytes;
 
-    enum Store
-    {
-        MEMORY, DISK
-    }
-
-    /**
-     * Each limit applies to the sum of all buffers, so a priority leaves the rest to those above it. The counts leave
-     * the node some of the driver's 65,536 counters, of which a buffer takes up to nine.
-     */
+    /** In the order of eviction. */
     enum Priority
     {
-        LARGE_TERMS(60, 40, 4_000), CLIENT(80, 50, 5_000), PEER(85, 55, 5_500), NODE(100, 100, Integer.MAX_VALUE);
+        /** An image whose sender has not logged on. */
+        ANONYMOUS(6),
+        /** An image that has touched more than the documented term length allows. */
+        LARGE_TERMS(6),
+        CLIENT(3),
+        /** From or to a member's address, which a client on that host shares. */
+        PEER(1),
+        /** Never evicted. */
+        NODE(0);
 
-        private final int memoryPercent;
-        private final int diskPercent;
-        private final int maxCount;
+        private final int floorEighths;
 
-        Priority(final int memoryPercent, final int diskPercent, final int maxCount)
+        Priority(final int floorEighths)
         {
-            this.memoryPercent = memoryPercent;
-            this.diskPercent = diskPercent;
-            this.maxCount = maxCount;
+            this.floorEighths = floorEighths;
         }
     }
 
-    LogBufferBudget(final LongSupplier freeMemoryBytes, final LongSupplier freeDiskBytes)
+    /** @param maxCount the number of buffers at which clients are rejected. Peers have a fifth more. */
+    LogBufferBudget(final long totalBytes, final LongSupplier freeBytes, final int maxCount)
     {
-        this.freeMemoryBytes = freeMemoryBytes;
-        this.freeDiskBytes = freeDiskBytes;
+        this.freeBytes = freeBytes;
+        this.maxCount = maxCount;
+        // A quiet exchange runs in less shared memory than its streams could touch.
+        reserveBytes = Math.min(RESERVE_BYTES, totalBytes / 16);
+        maxOwedBytes = totalBytes / 4;
     }
 
-    /** What was free at the first call. By then the driver has deleted its old directory, and made its own files. */
-    synchronized long memoryBytes()
+    BudgetedLog add(final BudgetedLog log)
     {
-        if (UNKNOWN == memoryBytes)
-        {
-            memoryBytes = Math.max(0, freeMemoryBytes.getAsLong() - OTHER_FILES_BYTES);
-        }
-        return memoryBytes;
+        logs.add(log);
+        logById.put(log.id(), log);
+        return log;
     }
 
-    /** The store that has room for one more buffer, or null. */
-    synchronized Store find(final Priority priority, final long bytesInMemory, final long bytesOnDisk)
+    void remove(final BudgetedLog log)
     {
-        if (count >= priority.maxCount)
+        logs.remove(log);
+        logById.remove(log.id());
+    }
+
+    /** Null if the buffer has been freed. */
+    BudgetedLog find(final long id)
+    {
+        return logById.get(id);
+    }
+
+    /** Why there is no room for a new buffer, or null if there is. */
+    String lack(final Priority priority)
+    {
+        if (Priority.NODE == priority)
         {
             return null;
         }
-        // Other processes may have taken from the same shared memory since the start.
-        if (reserved(Store.MEMORY) + bytesInMemory <= memoryBytes() / PERCENT * priority.memoryPercent &&
-            bytesInMemory + OTHER_FILES_BYTES <= freeMemoryBytes.getAsLong())
+        final boolean isPeer = Priority.PEER == priority;
+        final int limit = isPeer ? maxCount + maxCount / 5 : maxCount;
+        if (logById.size() >= limit)
         {
-            return Store.MEMORY;
+            return "the node has reached its limit of " + limit + " log buffers";
         }
-        return fitsOnDisk(priority, bytesOnDisk) ? Store.DISK : null;
+        final long floorBytes = floorBytes(isPeer ? Priority.PEER : Priority.CLIENT);
+        return spareBytes < floorBytes ? shortage(floorBytes) : null;
     }
 
-    /** The node cannot do without its own streams, so they need only their own length. */
-    synchronized boolean fitsOnDisk(final Priority priority, final long bytes)
+    /** @param consumedBytes how far an image has advanced. The driver is about to clean as much. */
+    void poll(final long nowNs, final long consumedBytes)
     {
-        return bytes + (Priority.NODE == priority ? 0 : reserved(Store.DISK)) <= diskLimitBytes(priority);
+        uncheckedBytes += consumedBytes;
+        if (uncheckedBytes >= CHECK_INTERVAL_BYTES || Math.abs(nowNs - checkedNs) >= CHECK_INTERVAL_NS)
+        {
+            checkedNs = nowNs;
+            uncheckedBytes = 0;
+            check();
+        }
     }
 
-    /** Negative arguments release. */
-    synchronized void reserve(final Store store, final long bytes, final int buffers)
+    private void check()
     {
-        reservedBytes[store.ordinal()] += bytes;
-        count += buffers;
+        long owedBytes = 0;
+        for (int i = 0; i < logs.size(); i++)
+        {
+            owedBytes += logs.get(i).owedBytes();
+        }
+        spareBytes = freeBytes.getAsLong() - Math.min(owedBytes, maxOwedBytes);
+
+        long expectedBytes = spareBytes;
+        for (int i = 0; i < logs.size(); i++)
+        {
+            final BudgetedLog log = logs.get(i);
+            if (log.measure() && isEvictable(log) && spareBytes < floorBytes(log.priority()))
+            {
+                log.evict(shortage(floorBytes(log.priority())));
+            }
+            expectedBytes += log.isEvicted() ? log.usedBytes() : 0;
+        }
+        while (expectedBytes < reserveBytes)
+        {
+            final BudgetedLog victim = logs.stream().filter(this::isEvictable).min(EVICTION_ORDER).orElse(null);
+            if (null == victim)
+            {
+                return;
+            }
+            victim.evict(shortage(reserveBytes));
+            expectedBytes += victim.usedBytes();
+        }
     }
 
-    synchronized String describe(final Priority priority)
+    private boolean isEvictable(final BudgetedLog log)
     {
-        return "the node has " + count + " of " + priority.maxCount + " log buffers, with " + reserved(Store.MEMORY) +
-            " of " + memoryBytes() / PERCENT * priority.memoryPercent + " bytes of shared memory and " +
-            reserved(Store.DISK) + " of " + diskLimitBytes(priority) + " bytes of disk";
+        return Priority.NODE != log.priority() && !log.isEvicted() && log.usedBytes() > NEGLIGIBLE_BYTES;
     }
 
-    private long reserved(final Store store)
+    private long floorBytes(final Priority priority)
     {
-        return reservedBytes[store.ordinal()];
+        return reserveBytes / EIGHTHS * priority.floorEighths;
     }
 
-    private long diskLimitBytes(final Priority priority)
+    private String shortage(final long neededBytes)
     {
-        return freeDiskBytes.getAsLong() / PERCENT * priority.diskPercent;
+        return "the node has " + Math.max(0, spareBytes) + " bytes of shared memory to spare, and keeps " + neededBytes;
     }
 }

@@ -66,15 +66,14 @@ import java.util.stream.Collectors;
  */
 final class NodeContexts implements StorageContext
 {
-    private static final int LOG_TERM_LENGTH = 16 * 1024 * 1024;
+    private static final int LOG_TERM_LENGTH = LogBufferAllocator.LOG_TERM_LENGTH;
     private static final int IPC_TERM_LENGTH = 4 * 1024 * 1024;
     private static final int PUBLICATION_TERM_LENGTH = LogBufferAllocator.SESSION_TERM_LENGTH;
-    private static final String BUFFERS_FOLDER = "log-buffers";
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
     static final int MAX_SESSIONS = 100;
     /**
-     * The shared memory budgeted for each archive replay. A replay uses 48 MiB (three terms of 16 MiB), so most
-     * replays need not go to disk.
+     * The shared memory budgeted for each archive replay. A replay uses 48 MiB (three terms of 16 MiB), so a quarter
+     * of the shared memory remains for live streams and sessions.
      */
     private static final long SHARED_BYTES_PER_REPLAY = 64L << 20;
     private static final int MIN_REPLAYS = 8;
@@ -129,7 +128,8 @@ final class NodeContexts implements StorageContext
         aeronDir = new File(configuration.aeronDirectoryName());
         archiveDir = configuration.dataDir().resolve(ARCHIVE_FOLDER).toFile();
         clusterDir = configuration.dataDir().resolve(CLUSTER_FOLDER).toFile();
-        buffers = new LogBufferAllocator(aeronDir, configuration.dataDir().resolve(BUFFERS_FOLDER).toFile());
+        buffers = new LogBufferAllocator(
+            aeronDir, configuration.members().stream().map(NodeConfiguration.Member::host).toList());
     }
 
     File archiveDir()

@@ -4,45 +4,47 @@ import io.aeron.Aeron;
 import io.aeron.Image;
 import io.aeron.Publication;
 import io.aeron.Subscription;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
-import io.lockstep.aeronpatch.LogBufferBudget.Priority;
-import io.lockstep.aeronpatch.LogBufferBudget.Store;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.testing.Await;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class LogBufferAllocatorTest
 {
     private static final int MIB = 1024 * 1024;
+    private static final long RESERVE = LogBufferBudget.RESERVE_BYTES;
+    private static final int MAX_COUNT = 10;
     private static final int INGRESS = AeronCluster.Configuration.ingressStreamId();
+    private static final int ARCHIVE = AeronArchive.Configuration.controlStreamId();
+    private static final String HOST = "127.0.0.1";
 
     private final Queue<String> errors = new ConcurrentLinkedQueue<>();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[1024]);
-    private volatile long freeMemoryBytes = LogBufferBudget.OTHER_FILES_BYTES + 10 * MIB;
-    private volatile long freeDiskBytes = 25 * MIB;
-    private final LogBufferBudget budget = new LogBufferBudget(() -> freeMemoryBytes, () -> freeDiskBytes);
+    private final AtomicLong checkCount = new AtomicLong();
+    private volatile long freeBytes = 900 * MIB;
     private LogBufferAllocator allocator;
     private MediaDriver nodeDriver;
     private MediaDriver clientDriver;
@@ -53,104 +55,166 @@ class LogBufferAllocatorTest
     @TempDir
     private Path dir;
 
-    @BeforeEach
-    void start() throws IOException
-    {
-        Files.createFile(Files.createDirectories(dir.resolve("disk/images")).resolve("crashed.logbuffer"));
-        allocator = new LogBufferAllocator(dir.resolve("disk").toFile(), budget);
-        nodeDriver = MediaDriver.launch(allocator.install(driver("memory")));
-        clientDriver = MediaDriver.launch(driver("client"));
-        node = connect(nodeDriver);
-        client = connect(clientDriver);
-        ingress = node.addSubscription("aeron:udp?endpoint=127.0.0.1:0", INGRESS);
-        Await.until("the port is bound", () -> null != ingress.resolvedEndpoint());
-    }
-
     @AfterEach
     void stop()
     {
         CloseHelper.closeAll(client, node, clientDriver, nodeDriver);
-        assertFalse(Files.exists(dir.resolve("disk")));
     }
 
     @Test
-    void shouldUseMemoryThenDiskThenRejectButNeverRejectTheNodesOwnStreams()
+    void shouldEvictAnonymousSendersFirstAndThenTheLargestButNoMoreThanNeeded()
     {
-        // Each takes 3 MiB, of 8 in memory and 12.5 on disk.
-        Stream.generate(() -> "1m").limit(6).forEach(this::connected);
-        assertEquals(List.of(2, 4), List.of(fileCount("memory/images"), fileCount("disk/images")));
+        start(HOST);
+        final Publication quiet = connected(ingress, "1g");
+        final Publication modest = loggedOn(send(connected(ingress, "1m"), 4 * MIB));
+        final Publication large = loggedOn(send(connected(ingress, "16m"), 4 * MIB));
+        final Publication largest = loggedOn(send(connected(ingress, "16m"), 6 * MIB));
+        final Publication anonymous = send(connected(ingress, "1m"), MIB);
 
-        final Publication surplus = publication("1m");
-        awaitError("no room for three terms of term-length=1048576, because the node has 6 of 5000 log buffers");
-        assertFalse(surplus.isConnected());
-        assertFalse(allocator.admitsRequest(MIB));
+        setFree(RESERVE - MIB / 2);
+        awaitError("disconnected with term-length=1048576: the node has 66584576 bytes of shared memory to spare");
+        Await.until("it is disconnected", () -> !anonymous.isConnected());
+        send(largest, 7 * MIB);
 
-        final List<Publication> own = List.of(
-            node.addExclusivePublication(ingress.tryResolveChannelEndpointPort() + "|term-length=1m",
-            StoredRecording.LOG_STREAM_ID), node.addExclusivePublication("aeron:ipc?term-length=4m", 1));
-        assertEquals(List.of(1, 1), List.of(fileCount("memory/publications"), fileCount("disk/publications")));
-
-        CloseHelper.closeAll(own);
-        ingress.close();
-        Await.until("all is released", () -> budget.describe(Priority.CLIENT).matches(".*has 0 .*with 0 .*and 0 .*"));
-        assertTrue(allocator.admitsRequest(MIB));
+        setFree(RESERVE - 2 * MIB);
+        Await.until("it is disconnected", () -> !largest.isConnected());
+        send(large, 5 * MIB);
+        send(modest, 5 * MIB);
+        assertTrue(quiet.isConnected());
     }
 
     @Test
-    void shouldReceiveOverThreeTermsThroughTheDisk()
+    void shouldEvictWhatGrowsBelowItsFloorAlthoughMemoryIsAboutToReturn()
     {
-        final Publication publication = connected("2m");
-        final Image image = ingress.imageAtIndex(0);
+        start(HOST);
+        final Publication first = send(connected(ingress, "16m"), 20 * MIB);
+        final Publication second = connected(ingress, "1m");
+        final Publication modest = loggedOn(connected(ingress, "1m"));
+        setFree(RESERVE - 18 * MIB);
+        Await.until("it is disconnected", () -> !first.isConnected());
+        send(modest, MIB);
 
-        Await.until("four terms have arrived", () -> send(publication) && image.position() > 8 * MIB);
+        Await.until("it is disconnected", () -> offer(second, ingress) && !second.isConnected());
 
-        assertEquals(1, fileCount("disk/images"));
-        assertTrue(budget.describe(Priority.CLIENT).contains("and " + BudgetedLog.length(2 * MIB) + " of"));
+        send(modest, 2 * MIB);
     }
 
     @Test
-    void shouldAdmitLargeTermsWhileTheyAreQuietAndDisconnectOnlyTheOneThatOutgrowsTheDisk()
+    void shouldCloseAReplayButNotTheLogAndCountWhatTheLogWillTouch()
     {
-        final Publication quiet = connected("16m");
-        final Publication busy = connected("16m");
+        start("192.0.2.1");
+        connected(ingress, "64k");
+        final Subscription reader = subscribe(client, StoredRecording.LOG_STREAM_ID);
+        final String channel = "aeron:udp?term-length=16m|endpoint=" + reader.resolvedEndpoint();
+        final Publication replay = node.addExclusivePublication(channel, reader.streamId());
+        final Subscription follower = subscribe(client, StoredRecording.LOG_STREAM_ID);
+        final Publication log = node.addExclusivePublication(
+            "aeron:udp?tags=1,2|term-length=16m|endpoint=" + follower.resolvedEndpoint(), follower.streamId());
+        setFree(freeBytes);
+        Await.until("both have grown", () ->
+            offer(replay, reader) && offer(log, follower) && Math.min(replay.position(), log.position()) > MIB);
 
-        Await.until("the sender is told", () -> send(busy) && hasError("no room for term-length=16777216"));
+        setFree(RESERVE + 16 * MIB);
 
-        // Large terms have 10 MiB, of which the quiet one holds 3.
-        assertTrue(ingress.imageBySessionId(busy.sessionId()).position() < 7 * MIB);
-        Await.until("the other is served",
-            () -> send(quiet) && ingress.imageBySessionId(quiet.sessionId()).position() > 0);
-        connected("64k");
+        final long end = replay.position();
+        Await.until("the replay has ended", () -> offer(replay, reader) && !replay.isConnected());
+        assertEquals(end, replay.position());
+        setFree(0);
+        Await.until("the log grows", () -> offer(log, follower) && log.position() > 8 * MIB);
     }
 
     @Test
-    void shouldUseTheDiskIfAnotherProcessHasFilledTheMemory()
+    void shouldAdmitAMemberToTheArchiveWhenClientsHaveUsedUpTheBuffers()
     {
-        connected("1m");
-        freeMemoryBytes = MIB;
+        start(HOST);
+        final Subscription archive = subscribe(node, ARCHIVE);
+        final List<Publication> clients = Stream.generate(() -> connected(ingress, "64k")).limit(MAX_COUNT).toList();
+        publication(ingress, "64k");
+        awaitError("the node has reached its limit of 10 log buffers");
+        assertFalse(allocator.admitsRequest(image(ingress, clients.get(0)).correlationId()));
 
-        connected("1m");
-
-        assertEquals(List.of(1, 1), List.of(fileCount("memory/images"), fileCount("disk/images")));
+        assertTrue(allocator.admitsRequest(image(archive, connected(archive, "64k")).correlationId()));
     }
 
     @Test
-    void shouldLeaveBuffersForPeersAndTheNode()
+    void shouldAdmitAMemberToTheArchiveWhenClientsHaveUsedUpTheMemory()
     {
-        budget.reserve(Store.DISK, 0, 5_000);
+        start(HOST);
+        final Subscription archive = subscribe(node, ARCHIVE);
+        final Publication first = connected(ingress, "64k");
+        setFree(RESERVE / 4);
+        assertFalse(allocator.admitsRequest(image(ingress, first).correlationId()));
 
-        assertNull(budget.find(Priority.CLIENT, 1, 1));
-        assertNotNull(budget.find(Priority.PEER, 1, 1));
-        budget.reserve(Store.DISK, 0, 500);
-        assertNull(budget.find(Priority.PEER, 1, 1));
-        assertNotNull(budget.find(Priority.NODE, 1, 1));
+        assertTrue(allocator.admitsRequest(image(archive, connected(archive, "64k")).correlationId()));
+    }
+
+    @Test
+    void shouldTakeAnotherAddressForAClientOfTheArchive()
+    {
+        start("192.0.2.1");
+        freeBytes = RESERVE / 4;
+
+        publication(subscribe(node, ARCHIVE), "64k");
+
+        awaitError("the node has 16777216 bytes of shared memory to spare, and keeps 25165824");
+    }
+
+    @Test
+    void shouldEvictASenderThatIgnoresItsWindow() throws IOException
+    {
+        start(HOST);
+        final Publication publication = connected(ingress, "64m");
+        final ByteBuffer datagram = ByteBuffer.allocateDirect(DataHeaderFlyweight.HEADER_LENGTH);
+        datagram.put(0, DataHeaderFlyweight.createDefaultHeader(
+            publication.sessionId(), INGRESS, publication.initialTermId()).byteBuffer(), 0, datagram.capacity());
+        new DataHeaderFlyweight(datagram).termOffset(16 * MIB);
+
+        try (DatagramChannel socket = DatagramChannel.open())
+        {
+            final int port = Integer.parseInt(ingress.resolvedEndpoint().substring(HOST.length() + 1));
+            socket.send(datagram, new InetSocketAddress(HOST, port));
+            Await.until("it is disconnected", () -> !publication.isConnected());
+        }
+    }
+
+    private void start(final String memberHost)
+    {
+        allocator = new LogBufferAllocator(
+            new LogBufferBudget(1024 * MIB, this::readFreeBytes, MAX_COUNT), List.of(memberHost));
+        nodeDriver = MediaDriver.launch(allocator.install(driver("node")));
+        clientDriver = MediaDriver.launch(driver("client"));
+        node = connect(nodeDriver);
+        client = connect(clientDriver);
+        ingress = subscribe(node, INGRESS);
+    }
+
+    private long readFreeBytes()
+    {
+        checkCount.incrementAndGet();
+        return freeBytes;
+    }
+
+    /** One check measures what has been sent, and another acts on the new value. */
+    private void setFree(final long bytes)
+    {
+        awaitCheck();
+        freeBytes = bytes;
+        awaitCheck();
+    }
+
+    private void awaitCheck()
+    {
+        final long before = checkCount.get();
+        Await.until("a whole check has run", () -> checkCount.get() >= before + 2);
     }
 
     private MediaDriver.Context driver(final String folder)
     {
         return MediaDrivers.context(dir.resolve(folder).toString()).termBufferSparseFile(true)
-            .counterValuesBufferLength(MIB)
-            .publicationLingerTimeoutNs(0).timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(10))
+            .counterValuesBufferLength(MIB).performStorageChecks(false)
+            // The free space is made up, so an evicted buffer must not be freed.
+            .imageLivenessTimeoutNs(TimeUnit.MINUTES.toNanos(5))
+            .publicationLingerTimeoutNs(0).timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(100))
             .statusMessageTimeoutNs(TimeUnit.MILLISECONDS.toNanos(10))
             .errorHandler((error) -> errors.add(error.getMessage()));
     }
@@ -161,43 +225,65 @@ class LogBufferAllocatorTest
             .publicationErrorFrameHandler((frame) -> errors.add(frame.errorMessage())));
     }
 
-    private Publication publication(final String termLength)
+    private static Subscription subscribe(final Aeron aeron, final int streamId)
     {
-        return client.addExclusivePublication(
-            "aeron:udp?term-length=" + termLength + "|endpoint=" + ingress.resolvedEndpoint(), INGRESS);
+        final Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=" + HOST + ":0", streamId);
+        Await.until("the port is bound", () -> null != subscription.resolvedEndpoint());
+        return subscription;
     }
 
-    private Publication connected(final String termLength)
+    private Publication publication(final Subscription to, final String termLength)
     {
-        final Publication publication = publication(termLength);
+        return client.addExclusivePublication(
+            "aeron:udp?term-length=" + termLength + "|endpoint=" + to.resolvedEndpoint(), to.streamId());
+    }
+
+    private Publication connected(final Subscription to, final String termLength)
+    {
+        final Publication publication = publication(to, termLength);
         Await.until(() -> "the node admits it: " + errors,
-            () -> publication.isConnected() && null != ingress.imageBySessionId(publication.sessionId()));
+            () -> publication.isConnected() && null != image(to, publication));
         return publication;
     }
 
-    private boolean send(final Publication publication)
+    private static Image image(final Subscription subscription, final Publication publication)
+    {
+        return subscription.imageBySessionId(publication.sessionId());
+    }
+
+    private Publication loggedOn(final Publication publication)
+    {
+        allocator.onAuthenticated(image(ingress, publication).correlationId());
+        return publication;
+    }
+
+    private Publication send(final Publication publication, final long position)
+    {
+        final Image image = image(ingress, publication);
+        Await.until(() -> "all has arrived: " + errors, () ->
+        {
+            if (publication.position() < position)
+            {
+                offer(publication, ingress);
+            }
+            ingress.poll((buffer, offset, length, header) -> {}, Integer.MAX_VALUE);
+            return image.position() >= Math.max(position, publication.position());
+        });
+        return publication;
+    }
+
+    private boolean offer(final Publication publication, final Subscription to)
     {
         for (int i = 0; i < 64; i++)
         {
             publication.offer(message);
         }
-        ingress.poll((buffer, offset, length, header) -> {}, Integer.MAX_VALUE);
+        to.poll((buffer, offset, length, header) -> {}, Integer.MAX_VALUE);
         return true;
     }
 
     private void awaitError(final String text)
     {
-        Await.until(() -> text + " in " + errors, () -> hasError(text));
-    }
-
-    private boolean hasError(final String text)
-    {
-        return errors.stream().anyMatch((error) -> error.contains(text));
-    }
-
-    private int fileCount(final String folder)
-    {
-        final File[] files = dir.resolve(folder).toFile().listFiles();
-        return null == files ? 0 : files.length;
+        Await.until(() -> text + " in " + errors, () -> errors.stream().anyMatch((error) -> error.contains(text)));
     }
 }

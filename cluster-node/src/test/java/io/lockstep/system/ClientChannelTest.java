@@ -29,6 +29,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -44,8 +46,8 @@ class ClientChannelTest
 {
     private static final int KIB = 1024;
     private static final int MTU = 8 * KIB;
-    private static final List<String> WITH_ONE_GIB = List.of("unshare", "--map-root-user", "--mount", "sh", "-c",
-        "mount -t tmpfs -o size=1g tmpfs /dev/shm && exec \"$@\"", "sh");
+    private static final int MESSAGES_PER_TURN = 16;
+    private static final Pattern RAFT_TERM = Pattern.compile("\"raftTermId\":\\d+");
 
     private final List<TestClient> clients = new ArrayList<>();
     private TestCluster cluster;
@@ -95,28 +97,61 @@ class ClientChannelTest
     @Tag("slow")
     void shouldServeLargeAndDefaultTermsWithOneGibibyte() throws IOException, InterruptedException
     {
-        startProcesses(3);
+        startProcesses(3, "1g");
+        final List<String> terms = leadershipTerms();
         connect(5, "term-length=64m|sparse=false");
-        // Twelve fit into the shared memory. With twelve more, they do not.
-        for (int i = 0; i < 2; i++)
-        {
-            connect(12, "term-length=16m").forEach(this::sendOverThreeTerms);
-        }
-
+        sendOverThreeTerms(connect(12, "term-length=16m"));
+        assertFalse(logs().contains("disconnected"), this::logs);
         clients.forEach(this::sell);
+        final List<TestClient> quiet = List.copyOf(clients.subList(0, 5));
+        final List<Long> sessionIds = quiet.stream().map(TestClient::sessionId).toList();
+
+        // Twelve have touched 576 MiB. Twenty-four do not fit.
+        sendOverThreeTerms(connect(12, "term-length=16m"));
+
+        assertTrue(logs().contains("whose buffer with term-length=16777216 uses"), this::logs);
+        quiet.forEach(this::sell);
+        assertEquals(sessionIds, quiet.stream().map(TestClient::sessionId).toList());
         assertAnotherFirmIsServed();
+        assertEquals(terms, leadershipTerms());
     }
 
     @Test
     @Tag("slow")
     void shouldSurviveConnectionsThatNeverAuthenticate() throws IOException, InterruptedException
     {
-        startProcesses(1);
-        Stream.generate(() -> ingress("term-length=1m|mtu=8k")).limit(360).toList().forEach(this::sendOverThreeTerms);
+        startProcesses(1, "512m");
+        sendOverThreeTerms(connect(1, "term-length=16m"));
+        final List<Publication> anonymous = Stream.generate(() -> ingress("term-length=8m|mtu=8k")).limit(20).toList();
+        Await.until("the node admits all", () -> keepAlive() && anonymous.stream().allMatch(Publication::isConnected));
+
+        sendOverThreeTerms(anonymous);
+
+        assertTrue(logs().contains("whose buffer with term-length=8388608 uses"), this::logs);
+        assertFalse(logs().contains("term-length=16777216"), "the largest buffer stays, because it has logged on");
         assertAnotherFirmIsServed();
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldSurviveAFloodOfSessionRequests() throws IOException, InterruptedException
+    {
+        startProcesses(1, "1g");
 
         requestSessionsUntilRejected();
+
         assertAnotherFirmIsServed();
+    }
+
+    private List<String> leadershipTerms()
+    {
+        return IntStream.range(0, nodeCount).mapToObj((nodeId) ->
+            RAFT_TERM.matcher(nodes.read(nodeId, "/status")).results().findFirst().orElseThrow().group()).toList();
+    }
+
+    private String logs()
+    {
+        return IntStream.range(0, nodeCount).mapToObj(nodes::log).collect(Collectors.joining());
     }
 
     private void use(final TestCluster started)
@@ -125,11 +160,13 @@ class ClientChannelTest
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(cluster.clientAeronDirectoryName()));
     }
 
-    private void startProcesses(final int count) throws IOException, InterruptedException
+    private void startProcesses(final int count, final String shmSize) throws IOException, InterruptedException
     {
-        assumeTrue(0 == new ProcessBuilder(WITH_ONE_GIB).start().waitFor(), "no mount namespaces");
+        final List<String> wrapper = List.of("unshare", "--map-root-user", "--mount", "sh", "-c",
+            "mount -t tmpfs -o size=" + shmSize + " tmpfs /dev/shm && exec \"$@\"", "sh");
+        assumeTrue(0 == new ProcessBuilder(wrapper).start().waitFor(), "no mount namespaces");
         use(TestCluster.prepare(count));
-        nodes = new NodeProcesses(dir, WITH_ONE_GIB);
+        nodes = new NodeProcesses(dir, wrapper);
         for (nodeCount = 0; nodeCount < count; nodeCount++)
         {
             nodes.start(cluster, nodeCount, System.getProperty("java.class.path"));
@@ -171,25 +208,37 @@ class ClientChannelTest
         return publications;
     }
 
+    /** All send at once, until each has finished or is disconnected. */
+    private void sendOverThreeTerms(final List<Publication> publications)
+    {
+        // The window is half a term at most, so the node has received three terms after seven halves.
+        for (long halves = 1; halves <= 7; halves++)
+        {
+            sendUntil(publications, halves * publications.get(0).termBufferLength() / 2 + MTU);
+        }
+    }
+
     /** Long keep-alives of no session fill the node's images without filling its log. */
-    private void sendOverThreeTerms(final Publication publication)
+    private void sendUntil(final List<Publication> publications, final long end)
     {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[MTU - 32]);
         new SessionKeepAliveEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
             .leadershipTermId(Aeron.NULL_VALUE).clusterSessionId(Aeron.NULL_VALUE);
-        // The window is half a term at most, so the node has received three terms by then.
-        final long end = 7L * publication.termBufferLength() / 2 + MTU;
-        Await.until("the client has sent over three terms", () ->
+        final List<Publication> sending = new ArrayList<>(publications);
+        Await.until(() -> "all have sent: " + sending.stream().map(Publication::position).toList() + logs(), () ->
         {
             keepAlive();
-            assertFalse(publication.isClosed(), "the client has lost its session or its leader");
-            final long pause = Math.min(end, publication.position() + 1024 * KIB);
-            long position = 0;
-            while (position >= 0 && position < pause)
+            for (final Publication publication : sending)
             {
-                position = publication.offer(message);
+                for (int i = 0; i < MESSAGES_PER_TURN && publication.position() < end; i++)
+                {
+                    publication.offer(message);
+                }
             }
-            return position >= end;
+            // Late status messages make a publication look disconnected too.
+            sending.removeIf((publication) ->
+                publication.position() >= end || !publication.isConnected() && logs().contains("disconnected"));
+            return sending.isEmpty();
         });
     }
 
