@@ -29,6 +29,8 @@ final class ModelFile
     /** The ASCII bytes of "LOCKSTEP". */
     private static final long MAGIC = 0x4C4F434B53544550L;
     private static final int BUFFER_LENGTH = 256 * 1024;
+    /** One fsync of a whole model would delay every other fsync on the same disk by hundreds of milliseconds. */
+    private static final int SYNC_INTERVAL_BYTES = 4 * 1024 * 1024;
 
     private ModelFile()
     {
@@ -106,6 +108,7 @@ final class ModelFile
         private final Path unfinished;
         private final FileChannel channel;
         private final DataOutputStream output;
+        private int unsyncedBytes;
 
         Output(final Path file, final Checkpoint checkpoint) throws IOException
         {
@@ -128,6 +131,12 @@ final class ModelFile
             output.writeInt(part.length());
             output.write(part.array(), 0, part.length());
             output.writeInt(Digests.crc32c(part.array(), part.length()));
+            unsyncedBytes += part.length();
+            if (unsyncedBytes >= SYNC_INTERVAL_BYTES)
+            {
+                channel.force(false);
+                unsyncedBytes = 0;
+            }
         }
 
         /** Completes the file. The hash is that of the latest event in any part. */
