@@ -204,6 +204,10 @@ final class ModelUpdater implements EventHandler
         try
         {
             final int work = feed.poll(EVENT_LIMIT);
+            if (work >= EVENT_LIMIT)
+            {
+                finishCommand();
+            }
             publish();
             return work;
         }
@@ -212,6 +216,16 @@ final class ModelUpdater implements EventHandler
             fault = String.valueOf(ex.getMessage());
             LOGGER.error("read model stopped at event {}", model.eventSeq(), ex);
             return 1;
+        }
+    }
+
+    /** Reads and streams run only between commands, and every full batch of a regular flow may end within one. */
+    private void finishCommand()
+    {
+        int left = EVENT_LIMIT;
+        while (left > 0 && !model.isAtCommandBoundary() && feed.poll(1) > 0)
+        {
+            left--;
         }
     }
 
