@@ -263,6 +263,10 @@ public final class LogBufferAllocator implements LogFactory
             {
                 return Priority.ANONYMOUS;
             }
+            if (CONSENSUS_STREAM_ID == streamId && members.isMember(source))
+            {
+                return Priority.NODE;
+            }
             // A member may send from another address than it listens on, and consensus has no logon.
             return CONSENSUS_STREAM_ID == streamId || members.isMember(source) ? Priority.PEER : Priority.ANONYMOUS;
         }

@@ -142,7 +142,8 @@ final class LogBufferBudget
         while (expectedBytes < reserveBytes)
         {
             final BudgetedLog victim = logs.stream().filter(this::isEvictable).min(EVICTION_ORDER).orElse(null);
-            if (null == victim)
+            // Other programs may have taken the reserve, and a node without its peers serves nobody.
+            if (null == victim || Priority.PEER == victim.priority() && expectedBytes >= floorBytes(Priority.PEER))
             {
                 return;
             }

@@ -5,6 +5,7 @@ import io.aeron.Image;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -146,6 +147,28 @@ class LogBufferAllocatorTest
         assertFalse(allocator.admitsRequest(image(ingress, first).correlationId()));
 
         assertTrue(allocator.admitsRequest(image(archive, connected(archive, "64k")).correlationId()));
+    }
+
+    @Test
+    void shouldKeepTheStreamsOfRaftWhenOtherProgramsTakeTheReserve()
+    {
+        start(HOST);
+        final Subscription consensus = subscribe(node, ConsensusModule.Configuration.consensusStreamId());
+        final Subscription archive = subscribe(node, ARCHIVE);
+        final Publication votes = connected(consensus, "1m");
+        final Publication requests = connected(archive, "1m");
+        final Publication session = loggedOn(send(connected(ingress, "1m"), MIB));
+        Await.until("both have grown", () -> offer(votes, consensus) && offer(requests, archive) &&
+            Math.min(votes.position(), requests.position()) > MIB);
+
+        setFree(RESERVE / 2);
+        Await.until("the client is disconnected", () -> !session.isConnected());
+        Await.until(errors::toString, () -> offer(requests, archive) && requests.position() > 8 * MIB);
+
+        setFree(0);
+        Await.until("the archive's peer is disconnected", () -> offer(requests, archive) && !requests.isConnected());
+        final long end = votes.position() + 8 * MIB;
+        Await.until(errors::toString, () -> offer(votes, consensus) && votes.position() > end);
     }
 
     @Test
