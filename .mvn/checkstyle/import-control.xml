@@ -8,7 +8,8 @@
     <allow class="java.util.Objects"/>
     <allow pkg="io.lockstep.core"/>
     <allow class="io.lockstep.feature.Feature"/>
-    <!-- The table of an order's optional fields and their values. Neither reads or writes a buffer. -->
+    <!-- The table of an order's optional fields, their values, and its role in a chain. None reads or writes a buffer. -->
+    <allow class="io.lockstep.sbe.order.ChainRole"/>
     <allow class="io.lockstep.sbe.order.OrderField"/>
     <allow class="io.lockstep.sbe.order.OrderFieldValues"/>
     <subpackage name="types"><disallow class="io\.lockstep\.core\.([A-Z]|(command|memory|instrument|ubs|book|order)\.).*" regex="true"/></subpackage>

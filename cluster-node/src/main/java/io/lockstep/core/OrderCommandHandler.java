@@ -21,6 +21,8 @@ import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 import io.lockstep.feature.Feature;
+import io.lockstep.sbe.order.ChainRole;
+import io.lockstep.sbe.order.OrderField;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -370,6 +372,7 @@ final class OrderCommandHandler
         if (!OrderFieldValidator.fitsReplacedEvent(replacement))
         {
             engine.cancel(target, OrderStatus.CANCELED, CloseReason.REPLACED);
+            rememberChainRole(replacement);
             accept(replacement);
             return;
         }
@@ -378,9 +381,23 @@ final class OrderCommandHandler
         ubs.rehold(target.payHandle(), target.heldAmount(), draft.holdAmount, leg);
         create(replacement, draft, order);
         engine.remember(target, OrderStatus.CANCELED, CloseReason.REPLACED);
+        rememberChainRole(replacement);
         events.onOrderReplaced(
             order, target, ubs.accountAt(draft.accountIndex).nextAccountSeq(), ubs.assetId(draft.payHandle), leg);
         state.orders.discard(target);
+    }
+
+    /** The target is the latest closed order, because an order with open linked orders cannot be replaced. */
+    private void rememberChainRole(final PlaceOrder replacement)
+    {
+        if (Feature.KNOWN_CHAIN_ROLES.isOn(state.featureLevel))
+        {
+            final Order replaced = state.orders.closed().latest();
+            assert CloseReason.REPLACED == replaced.closeReason();
+            final boolean isFirst = null != replacement.options &&
+                replaced.orderId() == replacement.options.get(OrderField.CHAIN_ORDER_ID);
+            replaced.onClosed(replaced.status(), CloseReason.REPLACED, isFirst ? ChainRole.FIRST : ChainRole.NOT_FIRST);
+        }
     }
 
     private static boolean isReplacement(final OrderType orderType)

@@ -12,6 +12,7 @@ import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderFieldValues;
 
 /**
@@ -118,6 +119,10 @@ final class StateHasher implements StateVisitor
         if (order.hasEarlierSteps())
         {
             mix(37).mix(order.steps().tickSize()).mix(order.steps().lotSize());
+        }
+        if (ChainRole.UNKNOWN != order.chainRole())
+        {
+            mix(order.chainRole().code());
         }
     }
 

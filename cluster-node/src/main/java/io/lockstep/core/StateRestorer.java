@@ -8,7 +8,6 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.instrument.Steps;
-import io.lockstep.core.order.ClosedOrders;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ApprovalKind;
@@ -26,6 +25,7 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 import org.agrona.collections.LongArrayList;
@@ -311,17 +311,22 @@ public final class StateRestorer
 
     /** Restores the drafted order as a closed order, with its final status. */
     public void closedOrder(
-        final long cumLots, final long cumQuoteAmount, final OrderStatus status, final CloseReason reason)
+        final long cumLots,
+        final long cumQuoteAmount,
+        final OrderStatus status,
+        final CloseReason reason,
+        final ChainRole chainRole)
     {
         requireKnownCodes();
         final long leavesLots = Quantities.NULL_VALUE == draft.quantityLots ? 0 : draft.quantityLots - cumLots;
         state.orders.create(draft, order).restore(leavesLots, cumLots, cumQuoteAmount, leavesLots, false);
         state.orders.end(order, status, reason);
         state.orders.discard(order);
+        final Order closed = state.orders.closed().latest();
+        closed.onClosed(status, reason, chainRole);
         if (null != earlierSteps)
         {
-            final ClosedOrders closed = state.orders.closed();
-            closed.windowOrder(closed.windowCount() - 1).restoreSteps(earlierSteps);
+            closed.restoreSteps(earlierSteps);
             earlierSteps = null;
         }
     }

@@ -67,7 +67,9 @@ public enum Feature
     /** A request for a lower feature level is a duplicate. Before, it is rejected. */
     INCLUDED_LEVELS(9),
     /** Maker protections, dead man's switches, bars, claims of a restore and raises of the level have an event. */
-    RECORDED_SETTINGS(9);
+    RECORDED_SETTINGS(9),
+    /** A replaced order remembers whether it began a chain. */
+    KNOWN_CHAIN_ROLES(9);
 
     private final int level;
 

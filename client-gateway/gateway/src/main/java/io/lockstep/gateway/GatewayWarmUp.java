@@ -42,6 +42,7 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -225,7 +226,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
                 1, ACCOUNT_ID, INSTRUMENT.instrumentId(), "rehearsal", 5_000_000, 10_000, OrderReport.NONE,
                 OrderReport.NONE, OrderReport.NONE, OrderReport.NONE, 0, 0, OrderStatus.NEW, CloseReason.NONE, Side.BUY,
                 OrderType.LIMIT, TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 0, 0, 0,
-                OrderReport.NO_LIST, 0, OrderExtras.NONE),
+                OrderReport.NO_LIST, 0, OrderExtras.NONE, ChainRole.UNKNOWN),
             List.of(), 1, 0, false);
         if (isFixTurn && command instanceof ClusterCommand.NewOrder)
         {

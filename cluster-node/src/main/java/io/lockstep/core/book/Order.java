@@ -16,6 +16,7 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 
@@ -705,10 +706,10 @@ public final class Order extends OffHeapRecord
      * Records the final status: FILLED, CANCELED or EXPIRED. This overwrites {@link #payHandle} and
      * {@link #heldAmount}, which only an open order needs.
      */
-    public void onClosed(final OrderStatus status, final CloseReason reason)
+    public void onClosed(final OrderStatus status, final CloseReason reason, final ChainRole role)
     {
         set(CLOSED, true);
-        putInt(PAY_HANDLE, status.code() | reason.code() << 8);
+        putInt(PAY_HANDLE, status.code() | reason.code() << 8 | role.code() << 16);
         putLong(HELD_AMOUNT, instrument().stepsIndex());
     }
 
@@ -727,7 +728,12 @@ public final class Order extends OffHeapRecord
     /** Returns why the order closed; NONE while it is open or if it was completely filled. */
     public CloseReason closeReason()
     {
-        return isClosed() ? CloseReason.of(getInt(PAY_HANDLE) >>> 8) : CloseReason.NONE;
+        return isClosed() ? CloseReason.of(getInt(PAY_HANDLE) >>> 8 & 0xFF) : CloseReason.NONE;
+    }
+
+    public ChainRole chainRole()
+    {
+        return isClosed() ? ChainRole.of(getInt(PAY_HANDLE) >>> 16) : ChainRole.UNKNOWN;
     }
 
     /** Returns the next order in time priority at this price. The last order links to its level. */

@@ -10,6 +10,7 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.order.ChainRole;
 
 /**
  * Retains recently closed orders, so that a resent command is deduplicated and gets its original answer.
@@ -60,7 +61,7 @@ public final class ClosedOrders
         {
             leaveWindow();
         }
-        ring.put(next, order).onClosed(status, reason);
+        ring.put(next, order).onClosed(status, reason, ChainRole.UNKNOWN);
         next = next + 1 & MASK;
         size++;
         unlistedIdHashes[unlistedCount] = idHash;
@@ -283,6 +284,12 @@ public final class ClosedOrders
     public Order windowOrder(final int number)
     {
         return ring.at(next - size + number & MASK);
+    }
+
+    /** Returns the order that has closed last. The flyweight is valid until the next call. */
+    public Order latest()
+    {
+        return windowOrder(size - 1);
     }
 
     /** Returns an upper bound on the bytes that the recently closed orders use in the ring buffer. */

@@ -8,6 +8,7 @@ import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 
 /** A copy of an open or closed order, from which a status report is built. The object is reused. */
 public final class OrderState
@@ -33,6 +34,7 @@ public final class OrderState
     private TimeInForce timeInForce;
     private OrderStatus status;
     private CloseReason closeReason;
+    private ChainRole chainRole;
 
     public OrderState set(final Order order)
     {
@@ -46,6 +48,7 @@ public final class OrderState
         timeInForce = order.timeInForce();
         status = order.status();
         closeReason = order.closeReason();
+        chainRole = order.chainRole();
         priceTicks = order.priceTicks();
         quantityLots = order.quantityLots();
         quoteQuantity = order.quoteQuantity();
@@ -175,5 +178,10 @@ public final class OrderState
     public CloseReason closeReason()
     {
         return closeReason;
+    }
+
+    public ChainRole chainRole()
+    {
+        return chainRole;
     }
 }

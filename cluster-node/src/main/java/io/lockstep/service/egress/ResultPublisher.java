@@ -11,6 +11,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.ChainRoles;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.CopyReportEncoder;
@@ -27,10 +28,12 @@ import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.events.EventPublisher;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
+import io.lockstep.service.session.Role;
 import io.lockstep.service.verdict.Verdict;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -309,7 +312,14 @@ public final class ResultPublisher
             buffer,
             MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.clientOrderIdEncodingOffset(),
             order.clientOrderId());
-        egress.send(command.session, buffer, STATUS_REPORT_LENGTH);
+
+        // Only a gateway follows chains, so every other client gets the released length.
+        final ChainRole chainRole =
+            command.session.principal().has(Role.GATEWAY) ? order.chainRole() : ChainRole.UNKNOWN;
+        final int roleLength = ChainRoles.encodedLength(chainRole);
+        messageHeader.blockLength(ExecutionReportEncoder.BLOCK_LENGTH + roleLength);
+        ChainRoles.write(chainRole, buffer, STATUS_REPORT_LENGTH);
+        egress.send(command.session, buffer, STATUS_REPORT_LENGTH + roleLength);
     }
 
     /** Reports the open quote at each level of a command. */

@@ -28,6 +28,7 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.ChainRoles;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.Bool;
@@ -431,7 +432,8 @@ public final class SnapshotLoader implements FragmentHandler
         restore.closedOrder(
             closedOrderRecord.cumLots(), closedOrderRecord.cumQuoteAmount(),
             OrderStatus.of(closedOrderRecord.orderStatusRaw()),
-            CloseReason.of(closedOrderRecord.closeReasonRaw()));
+            CloseReason.of(closedOrderRecord.closeReasonRaw()),
+            ChainRoles.read(buffer, body + ClosedOrderRecordDecoder.BLOCK_LENGTH, closedOrderRecord.limit()));
     }
 
     private void onTransfer(final DirectBuffer buffer, final int body)

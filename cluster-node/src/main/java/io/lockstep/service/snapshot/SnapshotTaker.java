@@ -20,6 +20,7 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.feature.Feature;
+import io.lockstep.sbe.ChainRoles;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.common.AccountStatus;
@@ -427,7 +428,8 @@ public final class SnapshotTaker implements StateVisitor
             claim.commit();
         }
 
-        claim(ClosedOrderRecordEncoder.BLOCK_LENGTH);
+        final int blockLength = ClosedOrderRecordEncoder.BLOCK_LENGTH + ChainRoles.encodedLength(order.chainRole());
+        claim(blockLength);
         closedOrderRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .orderId(order.orderId())
             .accountId(order.accountId())
@@ -448,6 +450,8 @@ public final class SnapshotTaker implements StateVisitor
             .closeReason(CloseReason.get((short)order.closeReason().code()));
         AsciiFields.put(
             buffer(), body() + ClosedOrderRecordEncoder.clientOrderIdEncodingOffset(), order.clientOrderId());
+        messageHeader.blockLength(blockLength);
+        ChainRoles.write(order.chainRole(), buffer(), body() + ClosedOrderRecordEncoder.BLOCK_LENGTH);
         claim.commit();
     }
 

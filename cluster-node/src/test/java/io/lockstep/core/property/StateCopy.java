@@ -131,7 +131,8 @@ public final class StateCopy implements StateVisitor
         draft.expireTimeNs = Quantities.NULL_VALUE;
         draft.holdAmount = 0;
         restore.closedOrderSteps(order.steps());
-        restore.closedOrder(order.cumLots(), order.cumQuoteAmount(), order.status(), order.closeReason());
+        restore.closedOrder(
+            order.cumLots(), order.cumQuoteAmount(), order.status(), order.closeReason(), order.chainRole());
     }
 
     @Override

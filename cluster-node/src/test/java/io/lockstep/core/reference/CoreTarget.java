@@ -48,7 +48,7 @@ public final class CoreTarget
             .with("lots", order.quantityLots()).with("quote", order.quoteQuantity())
             .with("stop", order.stopPriceTicks()).with("leaves", order.leavesLots()).with("cum", order.cumLots())
             .with("cumQuote", order.cumQuoteAmount()).with("created", order.createTimeNs())
-            .with("steps", order.steps()).toString();
+            .with("chainRole", order.chainRole()).with("steps", order.steps()).toString();
     }
 
     String replaceQuotes(final ReplaceQuotes command)

@@ -8,6 +8,7 @@ import io.lockstep.core.types.PegPriceType;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 
@@ -76,6 +77,7 @@ final class ModelOrder
     /** Position among all closed orders, from 1. */
     long endNumber;
     CloseReason endReason = CloseReason.NONE;
+    ChainRole chainRole = ChainRole.UNKNOWN;
     /** The rules that it closed under, whose ticks and lots it keeps. */
     InstrumentDefinition endRules;
 
@@ -230,7 +232,7 @@ final class ModelOrder
             .with("side", side).with("type", type).with("tif", timeInForce).with("status", status())
             .with("reason", endReason).with("price", priceTicks).with("lots", lots).with("quote", quoteQuantity)
             .with("stop", stopTicks).with("leaves", null == endStatus ? leaves : 0).with("cum", cum)
-            .with("cumQuote", cumQuote).with("created", createTimeNs)
+            .with("cumQuote", cumQuote).with("created", createTimeNs).with("chainRole", chainRole)
             .with("steps", (null == endRules ? instrument.definition : endRules).steps()).toString();
     }
 

@@ -14,6 +14,7 @@ import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
 
@@ -160,6 +161,11 @@ final class ModelOrderHandler
         settlement.requestCancel(replaced, target.cancelId);
         rates.add(target.accountId, nowNs);
         settlement.replace(order, replaced);
+        if (limits.featureLevel >= 9)
+        {
+            replaced.chainRole = replacement.continuesChain() && !replaced.options.has(OrderField.CHAIN_ORDER_ID) ?
+                ChainRole.FIRST : ChainRole.NOT_FIRST;
+        }
         incoming.arrive(order);
         return Answer.done();
     }

@@ -4,6 +4,7 @@ import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.OrderChange;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
+import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.AccountView;
@@ -13,6 +14,7 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.order.ChainRole;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -22,9 +24,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /**
- * Leads from the OrderID that FIX reports for a chain, which is the id of its first order, to its latest order. To the
- * core a replaced order has been cancelled, so only the read model and the store know the way. The later ids of a
- * chain mean their own orders. Thread-safe.
+ * Leads from the OrderID that FIX reports for a chain, which is the id of its first order, to its latest order. The
+ * core knows at most that an order began a chain, so only the read model and the store know the way. The later ids of
+ * a chain mean their own orders. Thread-safe.
  */
 public final class ChainFollower
 {
@@ -60,10 +62,19 @@ public final class ChainFollower
         this.rejectsUnknownChains = ChainPolicy.POSSIBLE_CHAINS == policy;
     }
 
-    /** Whether a replaced order, of whose chain the model has no order, may answer for its id if the store cannot. */
-    public boolean mayAnswerForItself(final AccountView account, final long orderId)
+    /** Whether a replaced order, of whose chain the model has no order, may be the first of a chain. */
+    public static boolean mayBeFirst(final AccountView account, final OrderInfo replaced)
     {
-        return !rejectsUnknownChains && !account.hasEvictedChain(orderId);
+        final ChainRole role = OrderReport.chainRoleOf(replaced);
+        return ChainRole.UNKNOWN == role ? account.mayLackChain(replaced.orderId()) : ChainRole.FIRST == role;
+    }
+
+    /** Whether an order that {@link #mayBeFirst} may answer for its id if the store cannot. */
+    public boolean mayAnswerForItself(final AccountView account, final OrderInfo replaced)
+    {
+        // Only the core's report may stand in. A query of an order that only the store has fails without it anyway.
+        final boolean isUndecided = replaced instanceof OrderReport report && ChainRole.UNKNOWN == report.chainRole();
+        return isUndecided && !rejectsUnknownChains && !account.hasEvictedChain(replaced.orderId());
     }
 
     /** Returns the retained order of any account that the id means, or null. */

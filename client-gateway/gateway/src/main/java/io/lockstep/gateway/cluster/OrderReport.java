@@ -4,6 +4,7 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.ChainRoles;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ExecType;
@@ -12,8 +13,13 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 
-/** An immutable copy of an order, for use on any thread. The components are those of {@link OrderInfo}. */
+/**
+ * An immutable copy of an order, for use on any thread. The other components are those of {@link OrderInfo}.
+ *
+ * @param chainRole known only if the core has reported the status of a replaced order.
+ */
 public record OrderReport(
     long orderId,
     long accountId,
@@ -38,7 +44,8 @@ public record OrderReport(
     long updateTimeNs,
     long orderListId,
     int trailingDelta,
-    OrderExtras extras) implements OrderInfo
+    OrderExtras extras,
+    ChainRole chainRole) implements OrderInfo
 {
     /**
      * Copies an execution report. Reports lack the stop price, display quantity, expiry and self-trade prevention mode.
@@ -74,7 +81,8 @@ public record OrderReport(
             report.clusterTimeNs(),
             null == known ? NO_LIST : known.orderListId(),
             null != placed ? placed.trailingDelta() : null != known ? known.trailingDelta() : 0,
-            extras(report, order, known));
+            extras(report, order, known),
+            ChainRoles.of(report));
     }
 
     private static OrderExtras extras(
@@ -148,6 +156,12 @@ public record OrderReport(
             order.updateTimeNs(),
             terms.orderListId(),
             terms.trailingDelta(),
-            terms.extras());
+            terms.extras(),
+            chainRoleOf(order));
+    }
+
+    public static ChainRole chainRoleOf(final OrderInfo order)
+    {
+        return order instanceof OrderReport report ? report.chainRole : ChainRole.UNKNOWN;
     }
 }

@@ -25,6 +25,7 @@ import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import static io.lockstep.gateway.api.HttpFixture.ALICE;
@@ -57,6 +60,8 @@ class ChainFollowerTest
     /** One event can close two orders, so the core may have forgotten an order that was open so many events ago. */
     private static final long LONG_LAG = ExchangeLimits.MAX_CLOSED_ORDERS / 2;
 
+    /** What the core remembers from feature level 9 on. */
+    private final Map<Long, ChainRole> chainRoles = new HashMap<>();
     @TempDir
     private Path directory;
     private HttpFixture http;
@@ -230,6 +235,29 @@ class ChainFollowerTest
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"KNOWN_CHAINS, false", "KNOWN_CHAINS, true", "POSSIBLE_CHAINS, false", "POSSIBLE_CHAINS, true"})
+    void shouldTakeTheCoresWordOnAChainOfWhichTheModelKnowsNothing(final ChainPolicy policy, final boolean hasStore)
+        throws IOException
+    {
+        http = HttpFixture.followingChains(directory, hasStore, policy);
+        script = http.cluster.script;
+        fillChain(1);
+        replaceWithoutChain(5);
+        chainRoles.putAll(Map.of(1L, ChainRole.FIRST, 2L, ChainRole.NOT_FIRST, 5L, ChainRole.NOT_FIRST));
+        http.cluster.answer = this::report;
+        RestartedModel.restart(http.cluster.model, ALICE, 10_000);
+
+        assertHas(query("1"), "\"code\":-1127");
+        assertHas(query("2"), CANCELED, "\"orderId\":2");
+        assertHas(query("5"), CANCELED, "\"orderId\":5");
+        if (hasStore)
+        {
+            http.store = http.everything();
+            assertHas(query("1"), FILLED, "\"orderId\":3");
+        }
+    }
+
     @Test
     void shouldShowAnEvictedFirstOrderByBothItsIdsWhileItsChainIsRetained() throws IOException
     {
@@ -335,7 +363,7 @@ class ChainFollowerTest
         }
     }
 
-    /** The core's answer to the query or the cancel of a closed order. It names no chain. */
+    /** The core's answer to the query or the cancel of a closed order. */
     private Outcome report(final ClusterCommand command)
     {
         final OrderInfo order = http.cluster.everything.order(
@@ -355,7 +383,8 @@ class ChainFollowerTest
         final long none = OrderInfo.NONE;
         final OrderReport order = new OrderReport(
             orderId, ALICE, 1, clientOrderId, PRICE, QUANTITY, none, none, none, none, 0, 0, status, reason, Side.SELL,
-            OrderType.LIMIT, TimeInForce.GTC, null, 1, 1, 2, OrderInfo.NO_LIST, 0, OrderExtras.NONE);
+            OrderType.LIMIT, TimeInForce.GTC, null, 1, 1, 2, OrderInfo.NO_LIST, 0, OrderExtras.NONE,
+            chainRoles.getOrDefault(orderId, ChainRole.UNKNOWN));
         return Outcome.ofOrder(order, List.of(), script.eventSeq(), Long.MAX_VALUE, isDuplicate);
     }
 

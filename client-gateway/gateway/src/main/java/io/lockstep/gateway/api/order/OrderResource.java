@@ -384,9 +384,9 @@ public final class OrderResource
             {
                 reply.accept(OrderView.snapshotOf(retained));
             }
-            else if (call.accountIn(model).mayLackChain(name.orderId()))
+            else if (ChainFollower.mayBeFirst(call.accountIn(model), named))
             {
-                final boolean mayBeOwn = chains.mayAnswerForItself(call.accountIn(model), name.orderId());
+                final boolean mayBeOwn = chains.mayAnswerForItself(call.accountIn(model), named);
                 history.endOfChain(call, model, named, reply, mayBeOwn ? replyOwn : null);
             }
             else

@@ -17,6 +17,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,8 @@ class OrderChangeRoutesTest
                 orderId, HttpFixture.ALICE, 1, "c2", 5_100_000, 20_000, OrderInfo.NONE, OrderInfo.NONE,
                 OrderInfo.NONE, OrderInfo.NONE, 0, 0, OrderStatus.NEW, CloseReason.NONE, Side.SELL, OrderType.LIMIT,
                 TimeInForce.GTC, SelfTradePrevention.EXPIRE_TAKER, 1_700_000_000_001_000_000L,
-                1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderInfo.NO_LIST, 0, OrderExtras.NONE),
+                1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderInfo.NO_LIST, 0, OrderExtras.NONE,
+                ChainRole.UNKNOWN),
             List.of(), 10, 1_700_000_000_002_000_000L, false);
     }
 

@@ -23,6 +23,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -363,7 +364,7 @@ public class OrderRoutesTest
             Side.SELL, OrderType.LIMIT, TimeInForce.GTC,
             command instanceof NewOrder ? SelfTradePrevention.EXPIRE_TAKER : null,
             1_700_000_000_001_000_000L, 1_700_000_000_001_000_000L, 1_700_000_000_002_000_000L, OrderInfo.NO_LIST, 0,
-            OrderExtras.NONE);
+            OrderExtras.NONE, ChainRole.UNKNOWN);
         return Outcome.ofOrder(order, fills, 10, 1_700_000_000_002_000_000L, false);
     }
 

@@ -4,6 +4,12 @@ import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.fix.RawFixClient;
 import io.lockstep.gateway.websocket.KeyGateway;
+import io.lockstep.sbe.ChainRoles;
+import io.lockstep.sbe.client.OrderQueryEncoder;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.testing.TestClient;
+import io.lockstep.testing.TestPrincipals;
+import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +22,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static io.lockstep.gateway.fix.FixClient.get;
@@ -103,6 +110,40 @@ class ChainOrderIdTest
             assertHas(exchange.signed(ALICE, "DELETE", ORDER, "symbol=BTCUSDT&orderId=" + id).body(), "-2011");
         }
         assertEquals(3, exchange.ok(ALICE, "GET", "/api/v3/openOrders", "").split("80.00").length - 1);
+    }
+
+    @Test
+    void shouldTellOnlyAGatewayWhichReplacedOrderBeganAChain() throws IOException
+    {
+        final long id;
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).named("role").logOn(ALICE))
+        {
+            id = Long.parseLong(placeChain(client, "role"));
+        }
+        for (final long replaced : List.of(id, id + 3))
+        {
+            exchange.ok(ALICE, "POST", ORDER + "/cancelReplace",
+                "symbol=BTCUSDT&cancelOrderId=" + replaced + REPLACEMENT + "STOP_ON_FAILURE");
+        }
+
+        assertEquals("[FIRST, NOT_FIRST, NOT_FIRST, NOT_FIRST, UNKNOWN]", chainRoles(TestPrincipals.GATEWAY, id));
+        assertEquals("[UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN]", chainRoles(TestPrincipals.TRADER_1001, id));
+    }
+
+    /** Queries the node for five consecutive orders. */
+    private static String chainRoles(final String principal, final long firstId)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        try (TestClient client = exchange.cluster.connect(principal))
+        {
+            return LongStream.range(firstId, firstId + 5).mapToObj((orderId) ->
+            {
+                final int length = new OrderQueryEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                    .correlationId(client.nextCorrelationId()).accountId(ALICE.accountId()).orderId(orderId)
+                    .instrumentId(1).clientOrderId("").limit();
+                return ChainRoles.of(TestClient.report(client.call(buffer, length).get(0)));
+            }).toList().toString();
+        }
     }
 
     @Test
