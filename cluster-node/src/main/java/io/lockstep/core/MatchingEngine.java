@@ -14,6 +14,8 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 import io.lockstep.feature.Feature;
+import io.lockstep.sbe.order.ChainRole;
+import io.lockstep.sbe.order.OrderField;
 
 /**
  * Matches and closes the orders that {@link OrderCommandHandler} has accepted. Matching follows
@@ -466,7 +468,9 @@ final class MatchingEngine
         {
             contingencies.onClosed(order, status);
         }
-        state.orders.end(order, status, reason);
+        final boolean isLater = order.hasExtras() && order.fields().has(OrderField.CHAIN_FILLED_QUANTITY) &&
+            Feature.KNOWN_CHAIN_ROLES.isOn(state.featureLevel);
+        state.orders.end(order, status, reason, isLater ? ChainRole.LATER : ChainRole.UNKNOWN);
     }
 
     /** Triggers the stop orders that trades have reached, and activates the pending orders that are due. */

@@ -396,7 +396,10 @@ final class OrderCommandHandler
             assert CloseReason.REPLACED == replaced.closeReason();
             final boolean isFirst = null != replacement.options &&
                 replaced.orderId() == replacement.options.get(OrderField.CHAIN_ORDER_ID);
-            replaced.onClosed(replaced.status(), CloseReason.REPLACED, isFirst ? ChainRole.FIRST : ChainRole.NOT_FIRST);
+            if (isFirst || ChainRole.LATER != replaced.chainRole())
+            {
+                replaced.onClosed(replaced.status(), CloseReason.REPLACED, isFirst ? ChainRole.FIRST : ChainRole.NONE);
+            }
         }
     }
 

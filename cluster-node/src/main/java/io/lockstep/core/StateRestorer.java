@@ -320,13 +320,11 @@ public final class StateRestorer
         requireKnownCodes();
         final long leavesLots = Quantities.NULL_VALUE == draft.quantityLots ? 0 : draft.quantityLots - cumLots;
         state.orders.create(draft, order).restore(leavesLots, cumLots, cumQuoteAmount, leavesLots, false);
-        state.orders.end(order, status, reason);
+        state.orders.end(order, status, reason, chainRole);
         state.orders.discard(order);
-        final Order closed = state.orders.closed().latest();
-        closed.onClosed(status, reason, chainRole);
         if (null != earlierSteps)
         {
-            closed.restoreSteps(earlierSteps);
+            state.orders.closed().latest().restoreSteps(earlierSteps);
             earlierSteps = null;
         }
     }

@@ -68,7 +68,7 @@ public enum Feature
     INCLUDED_LEVELS(9),
     /** Maker protections, dead man's switches, bars, claims of a restore and raises of the level have an event. */
     RECORDED_SETTINGS(9),
-    /** A replaced order remembers whether it began a chain. */
+    /** A closed order remembers its place in a chain. */
     KNOWN_CHAIN_ROLES(9);
 
     private final int level;

@@ -55,13 +55,14 @@ public final class ClosedOrders
         lastKept = memory.newView();
     }
 
-    void add(final Order order, final int idHash, final OrderStatus status, final CloseReason reason)
+    void add(
+        final Order order, final int idHash, final OrderStatus status, final CloseReason reason, final ChainRole role)
     {
         if (WINDOW == size)
         {
             leaveWindow();
         }
-        ring.put(next, order).onClosed(status, reason, ChainRole.UNKNOWN);
+        ring.put(next, order).onClosed(status, reason, role);
         next = next + 1 & MASK;
         size++;
         unlistedIdHashes[unlistedCount] = idHash;

@@ -13,6 +13,7 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.order.ChainRole;
 
 /**
  * Finds open and recently closed orders by order id or client order id. Among these orders a client order id is unique
@@ -190,7 +191,7 @@ public final class OrderRegistry
      *
      * @param status FILLED, CANCELED or EXPIRED.
      */
-    public void end(final Order order, final OrderStatus status, final CloseReason reason)
+    public void end(final Order order, final OrderStatus status, final CloseReason reason, final ChainRole role)
     {
         final int idHash = hash.of(order);
         if (order.isListed())
@@ -200,7 +201,7 @@ public final class OrderRegistry
             byAccount.remove(order);
             index.onClosed(order.owner(), order, idHash);
         }
-        closed.add(order, idHash, status, reason);
+        closed.add(order, idHash, status, reason, role);
     }
 
     public void discard(final Order order)

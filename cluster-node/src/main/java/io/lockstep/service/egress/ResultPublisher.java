@@ -11,7 +11,7 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
-import io.lockstep.sbe.ChainRoles;
+import io.lockstep.sbe.StatusTrailer;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.CopyReportEncoder;
@@ -312,14 +312,20 @@ public final class ResultPublisher
             buffer,
             MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.clientOrderIdEncodingOffset(),
             order.clientOrderId());
+        egress.send(command.session, buffer, STATUS_REPORT_LENGTH + addTrailer(order));
+    }
 
-        // Only a gateway follows chains, so every other client gets the released length.
-        final ChainRole chainRole =
-            command.session.principal().has(Role.GATEWAY) ? order.chainRole() : ChainRole.UNKNOWN;
-        final int roleLength = ChainRoles.encodedLength(chainRole);
-        messageHeader.blockLength(ExecutionReportEncoder.BLOCK_LENGTH + roleLength);
-        ChainRoles.write(chainRole, buffer, STATUS_REPORT_LENGTH);
-        egress.send(command.session, buffer, STATUS_REPORT_LENGTH + roleLength);
+    /** Returns the trailer's length. Only a gateway follows chains, so other clients get the released length. */
+    private int addTrailer(final OrderState order)
+    {
+        final boolean isReasonExact = order.closeReason() == command.shown(order.closeReason());
+        if (isReasonExact && ChainRole.UNKNOWN == order.chainRole() || !command.session.principal().has(Role.GATEWAY))
+        {
+            return 0;
+        }
+        messageHeader.blockLength(ExecutionReportEncoder.BLOCK_LENGTH + StatusTrailer.LENGTH);
+        StatusTrailer.write(buffer, STATUS_REPORT_LENGTH, order.chainRole(), order.closeReason().code());
+        return StatusTrailer.LENGTH;
     }
 
     /** Reports the open quote at each level of a command. */

@@ -28,11 +28,11 @@ import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
-import io.lockstep.sbe.ChainRoles;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
@@ -433,7 +433,8 @@ public final class SnapshotLoader implements FragmentHandler
             closedOrderRecord.cumLots(), closedOrderRecord.cumQuoteAmount(),
             OrderStatus.of(closedOrderRecord.orderStatusRaw()),
             CloseReason.of(closedOrderRecord.closeReasonRaw()),
-            ChainRoles.read(buffer, body + ClosedOrderRecordDecoder.BLOCK_LENGTH, closedOrderRecord.limit()));
+            messageHeader.blockLength() > ClosedOrderRecordDecoder.BLOCK_LENGTH ?
+                ChainRole.of(buffer.getByte(body + ClosedOrderRecordDecoder.BLOCK_LENGTH)) : ChainRole.UNKNOWN);
     }
 
     private void onTransfer(final DirectBuffer buffer, final int body)

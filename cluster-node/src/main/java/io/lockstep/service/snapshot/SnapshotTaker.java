@@ -20,7 +20,6 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.feature.Feature;
-import io.lockstep.sbe.ChainRoles;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.common.AccountStatus;
@@ -35,6 +34,7 @@ import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
@@ -428,7 +428,9 @@ public final class SnapshotTaker implements StateVisitor
             claim.commit();
         }
 
-        final int blockLength = ClosedOrderRecordEncoder.BLOCK_LENGTH + ChainRoles.encodedLength(order.chainRole());
+        // The role is no field of the schema, so that a record without one keeps its released length.
+        final boolean hasRole = ChainRole.UNKNOWN != order.chainRole();
+        final int blockLength = ClosedOrderRecordEncoder.BLOCK_LENGTH + (hasRole ? 1 : 0);
         claim(blockLength);
         closedOrderRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .orderId(order.orderId())
@@ -450,8 +452,11 @@ public final class SnapshotTaker implements StateVisitor
             .closeReason(CloseReason.get((short)order.closeReason().code()));
         AsciiFields.put(
             buffer(), body() + ClosedOrderRecordEncoder.clientOrderIdEncodingOffset(), order.clientOrderId());
-        messageHeader.blockLength(blockLength);
-        ChainRoles.write(order.chainRole(), buffer(), body() + ClosedOrderRecordEncoder.BLOCK_LENGTH);
+        if (hasRole)
+        {
+            messageHeader.blockLength(blockLength);
+            buffer().putByte(body() + ClosedOrderRecordEncoder.BLOCK_LENGTH, (byte)order.chainRole().code());
+        }
         claim.commit();
     }
 

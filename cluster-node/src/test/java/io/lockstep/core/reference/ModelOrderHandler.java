@@ -161,10 +161,14 @@ final class ModelOrderHandler
         settlement.requestCancel(replaced, target.cancelId);
         rates.add(target.accountId, nowNs);
         settlement.replace(order, replaced);
-        if (limits.featureLevel >= 9)
+        if (limits.featureLevel >= 9 && replacement.continuesChain() &&
+            !replaced.options.has(OrderField.CHAIN_ORDER_ID))
         {
-            replaced.chainRole = replacement.continuesChain() && !replaced.options.has(OrderField.CHAIN_ORDER_ID) ?
-                ChainRole.FIRST : ChainRole.NOT_FIRST;
+            replaced.chainRole = ChainRole.FIRST;
+        }
+        else if (limits.featureLevel >= 9 && !ModelOrder.isOfChain(replaced.options))
+        {
+            replaced.chainRole = ChainRole.NONE;
         }
         incoming.arrive(order);
         return Answer.done();

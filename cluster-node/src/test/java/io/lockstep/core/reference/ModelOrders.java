@@ -2,6 +2,7 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
+import io.lockstep.sbe.order.ChainRole;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -72,6 +73,8 @@ final class ModelOrders
     {
         order.endStatus = status;
         order.endReason = reason;
+        order.chainRole =
+            limits.featureLevel >= 9 && ModelOrder.isOfChain(order.options) ? ChainRole.LATER : ChainRole.UNKNOWN;
         order.endRules = order.instrument.definition;
         order.isWaiting = false;
         order.isPending = false;

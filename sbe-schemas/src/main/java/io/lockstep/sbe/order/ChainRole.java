@@ -1,13 +1,16 @@
 package io.lockstep.sbe.order;
 
-/** Whether a replaced order began a chain, so that its id is also the id of that chain. */
+/** A closed order's place in a chain. The core records it from feature level 9 on, and forgets the chain's fields. */
 public enum ChainRole
 {
-    /** The order has not been replaced, or was replaced below feature level 9. */
+    /** The order is open, has closed below feature level 9, or is of no chain and has not been replaced. */
     UNKNOWN,
+    /** The order's id is also the id of a chain that has continued. */
     FIRST,
-    /** The order is a later one of its chain, or of no chain. */
-    NOT_FIRST;
+    /** The order has continued a chain, so its own fills are not those of the chain. */
+    LATER,
+    /** The order has been replaced, and is of no chain. */
+    NONE;
 
     private static final ChainRole[] BY_CODE = values();
 

@@ -4,7 +4,7 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
 import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderInfo;
-import io.lockstep.sbe.ChainRoles;
+import io.lockstep.sbe.StatusTrailer;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.ExecType;
@@ -18,7 +18,7 @@ import io.lockstep.sbe.order.ChainRole;
 /**
  * An immutable copy of an order, for use on any thread. The other components are those of {@link OrderInfo}.
  *
- * @param chainRole known only if the core has reported the status of a replaced order.
+ * @param chainRole known only if the core has reported the status of a closed order.
  */
 public record OrderReport(
     long orderId,
@@ -71,7 +71,7 @@ public record OrderReport(
             report.cumQuantity(),
             report.cumQuoteAmount(),
             report.orderStatus(),
-            report.closeReason(),
+            StatusTrailer.closeReason(report),
             report.side(),
             report.orderType(),
             report.timeInForce(),
@@ -82,7 +82,7 @@ public record OrderReport(
             null == known ? NO_LIST : known.orderListId(),
             null != placed ? placed.trailingDelta() : null != known ? known.trailingDelta() : 0,
             extras(report, order, known),
-            ChainRoles.of(report));
+            StatusTrailer.chainRole(report));
     }
 
     private static OrderExtras extras(

@@ -244,7 +244,7 @@ class ChainFollowerTest
         script = http.cluster.script;
         fillChain(1);
         replaceWithoutChain(5);
-        chainRoles.putAll(Map.of(1L, ChainRole.FIRST, 2L, ChainRole.NOT_FIRST, 5L, ChainRole.NOT_FIRST));
+        chainRoles.putAll(Map.of(1L, ChainRole.FIRST, 2L, ChainRole.LATER, 5L, ChainRole.NONE));
         http.cluster.answer = this::report;
         RestartedModel.restart(http.cluster.model, ALICE, 10_000);
 

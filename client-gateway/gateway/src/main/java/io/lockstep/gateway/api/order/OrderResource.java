@@ -239,18 +239,18 @@ public final class OrderResource
                     .require(call, command, command.instrumentId(), resolved.target(), wanted.restriction())
                     .thenCompose((ignored) -> chains.execute(call, wanted.name(), command, wanted.isChecked()));
             })
-            .thenApply((outcome) -> requireNotCancelledBefore(call, wanted.name(), outcome))
+            .thenApply(OrderResource::requireNotCancelledBefore)
             .thenCompose((outcome) -> call.tryReply(outcome) ? completedFuture(null) : withTerms(call, outcome)
                 .thenCompose((order) -> cancelled(call, wanted, outcome, order))
                 .thenAccept(call::reply));
     }
 
-    private Outcome requireNotCancelledBefore(final HttpCall call, final OrderIdentifier name, final Outcome outcome)
+    private static Outcome requireNotCancelledBefore(final Outcome outcome)
     {
         if (outcome.isRedundant())
         {
-            // An evicted chain may have filled after its first order was replaced.
-            final String end = chains.isReplaced(call, name, outcome.order()) ? "replaced" : "cancelled";
+            // A chain may have filled after this order was replaced.
+            final String end = CloseReason.REPLACED == outcome.order().closeReason() ? "replaced" : "cancelled";
             throw RejectCodeMapper.errorOf(
                 RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
                 "order " + outcome.order().orderId() + " was " + end + " before");

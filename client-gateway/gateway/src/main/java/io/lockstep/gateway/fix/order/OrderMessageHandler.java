@@ -5,6 +5,7 @@ import io.lockstep.gateway.api.CallResult;
 import io.lockstep.gateway.api.OrderIdentifier;
 import io.lockstep.gateway.api.order.CancelReplaceResource;
 import io.lockstep.gateway.cluster.Caller;
+import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.error.RejectCodeMapper;
@@ -22,6 +23,8 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.order.ChainRole;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -254,9 +257,18 @@ final class OrderMessageHandler
                 }
                 else
                 {
-                    answer(rejects.change(message, error, found.order()));
+                    answer(rejects.change(message, withClosedChain(error, found), found.order()));
                 }
             }));
+    }
+
+    /** The exchange has compared the ids with the chain's first order, although they agree on its last. */
+    private static ApiException withClosedChain(final ApiException error, final Found found)
+    {
+        final boolean isClosed = null != found.order() && !OrderChangePlanner.isOpen(found.order());
+        return RejectCode.UNKNOWN_ORDER == error.reject() && isClosed && !found.isAmbiguous() ?
+            RejectCodeMapper.errorOf(RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
+            "order " + found.order().orderId() + " has already closed") : error;
     }
 
     /** An order with the very ids that were just rejected has been placed since, and is not meant. */
@@ -444,13 +456,26 @@ final class OrderMessageHandler
             final OrderInfo named = result instanceof CallResult.Orders orders ? orders.orders().get(0) : null;
             if (null != named && CloseReason.REPLACED != named.closeReason())
             {
-                consumer.accept(named);
+                acceptUnlessPartial(named, consumer);
                 return;
             }
             final OrderIdentifier name =
                 null == named ? nameOf(orderId, clientOrderId) : new OrderIdentifier(named.chainOrderId(), null);
             lookUp(name, ApiErrors.busy("the read model is behind"), (found) -> follow(named, found.order(), consumer));
         });
+    }
+
+    /** The core's report of an evicted order lacks the OrderID and the earlier fills of its chain. */
+    private void acceptUnlessPartial(final OrderInfo order, final Consumer<OrderInfo> consumer)
+    {
+        if (ChainRole.LATER == OrderReport.chainRoleOf(order) &&
+            !order.extras().fields().has(OrderField.CHAIN_FILLED_QUANTITY))
+        {
+            rejectMessage(ApiErrors.tooFarBack("order " + order.orderId() + " is the last of a chain whose fills " +
+                "are no longer kept here, and no store has them"));
+            return;
+        }
+        consumer.accept(order);
     }
 
     /** @param replaced the order that the request names, or null if no order has that id now. */
@@ -472,7 +497,7 @@ final class OrderMessageHandler
             OrderTranslator.query(message.required(SYMBOL), Long.toString(replaced.chainOrderId()), null);
         call(route, false, (result) ->
         {
-            if (result instanceof CallResult.Orders found && found.orders().get(0).orderId() > replaced.orderId())
+            if (result instanceof CallResult.Orders found && isEndOfChain(found.orders().get(0), replaced))
             {
                 consumer.accept(found.orders().get(0));
                 return;
@@ -490,6 +515,14 @@ final class OrderMessageHandler
                 }
             });
         });
+    }
+
+    /** An order that was replaced through another API ends its own chain. Only the store or the core can tell. */
+    private boolean isEndOfChain(final OrderInfo found, final OrderInfo replaced)
+    {
+        final boolean isOwnEnd = found instanceof OrderReport report ? ChainRole.NONE == report.chainRole() :
+            shared.keepsOrderId() && found.chainOrderId() == replaced.chainOrderId();
+        return found.orderId() > replaced.orderId() || found.orderId() == replaced.orderId() && isOwnEnd;
     }
 
     private Runnable massStatus()

@@ -77,6 +77,11 @@ public final class OrderSessions
         return new OrderApplication(this, session);
     }
 
+    boolean keepsOrderId()
+    {
+        return keepsOrderId;
+    }
+
     ReportWriter newWriter(final FixSession session)
     {
         return new ReportWriter(session, keepsOrderId);

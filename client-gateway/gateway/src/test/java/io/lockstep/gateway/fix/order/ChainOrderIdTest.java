@@ -3,8 +3,9 @@ package io.lockstep.gateway.fix.order;
 import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.fix.RawFixClient;
+import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.websocket.KeyGateway;
-import io.lockstep.sbe.ChainRoles;
+import io.lockstep.sbe.StatusTrailer;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.testing.TestClient;
@@ -126,8 +127,50 @@ class ChainOrderIdTest
                 "symbol=BTCUSDT&cancelOrderId=" + replaced + REPLACEMENT + "STOP_ON_FAILURE");
         }
 
-        assertEquals("[FIRST, NOT_FIRST, NOT_FIRST, NOT_FIRST, UNKNOWN]", chainRoles(TestPrincipals.GATEWAY, id));
+        assertEquals("[FIRST, LATER, LATER, NONE, UNKNOWN]", chainRoles(TestPrincipals.GATEWAY, id));
         assertEquals("[UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN]", chainRoles(TestPrincipals.TRADER_1001, id));
+    }
+
+    @Test
+    void shouldStateNoWrongStatusOfAChainThatTheModelHasEvicted() throws IOException
+    {
+        final long chainId;
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).named("old").logOn(ALICE))
+        {
+            chainId = Long.parseLong(placeChain(client, "old"));
+            sell("5");
+            client.next("8", "150=F", "39=2");
+        }
+        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).named("later").logOn(ALICE))
+        {
+            final String tooLate = get(client.send("F", "11=f|41=oldc|37=" + chainId, BUY).next("9", "39=2"), 58);
+            assertHas(tooLate, "has already closed");
+            assertHas(get(client.send("F", "11=g|41=olda", BUY).next("9", "39=2"), 58), "was replaced before");
+
+            final String reducedId = get(client.send("D", "11=r", BUY, "40=2|38=5|44=92").next("8", "150=0"), 37);
+            sell("3");
+            client.next("8", "150=F");
+            client.send("G", "11=s|41=r", BUY, "40=2|38=3|44=92").next("8", "150=5", "39=2");
+            final String plainId = get(client.send("D", "11=p", BUY, "40=2|38=5|44=70").next("8", "150=0"), 37);
+            exchange.ok(ALICE, "POST", ORDER + "/cancelReplace",
+                "symbol=BTCUSDT&cancelOrderId=" + plainId + REPLACEMENT + "STOP_ON_FAILURE");
+            client.next("8", "150=5");
+            for (int i = 0; i <= ReadModel.DEFAULT_MAX_CLOSED_ORDERS; i++)
+            {
+                client.send("D", "11=ioc" + i, BUY, "40=2|38=1|44=1|59=3").next("8", "150=0");
+                client.next("8", "39=4");
+            }
+
+            client.send("H", "11=r|37=" + reducedId, BUY).next("8", "150=I", "39=2", "38=3.000000", "14=3.000000");
+            client.send("H", "11=p|37=" + plainId, BUY).next("8", "150=I", "39=4");
+            assertHas(get(client.send("H", "11=oldc|37=" + (chainId + 2), BUY).next("j"), 58), "-1127");
+            assertHas(get(client.send("H", "11=oldc", BUY).next("j"), 58), "-1127");
+        }
+    }
+
+    private static void sell(final String quantity)
+    {
+        exchange.ok(BOB, "POST", ORDER, "symbol=BTCUSDT&type=MARKET&side=SELL&quantity=" + quantity);
     }
 
     /** Queries the node for five consecutive orders. */
@@ -141,7 +184,7 @@ class ChainOrderIdTest
                 final int length = new OrderQueryEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                     .correlationId(client.nextCorrelationId()).accountId(ALICE.accountId()).orderId(orderId)
                     .instrumentId(1).clientOrderId("").limit();
-                return ChainRoles.of(TestClient.report(client.call(buffer, length).get(0)));
+                return StatusTrailer.chainRole(TestClient.report(client.call(buffer, length).get(0)));
             }).toList().toString();
         }
     }
