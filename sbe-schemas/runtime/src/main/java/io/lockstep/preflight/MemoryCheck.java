@@ -17,6 +17,8 @@ final class MemoryCheck
     private static final int MIB_SHIFT = 20;
     /** The three terms of one replay or log, and the driver's own files. */
     private static final long MIN_FREE_MIB = 56;
+    /** A node needs a quarter of its size for the driver's files, its log, its events, its reserve and a replay. */
+    private static final long WANTED_PER_FREE = 4;
     /** What a process needs besides its heap. */
     private static final long OFF_HEAP_MIB = 512;
 
@@ -55,8 +57,14 @@ final class MemoryCheck
             return FAILED.of(topic, state + ", and one stream needs " + MIN_FREE_MIB + "; " +
                 (totalMib < wantedMib ? cure : "delete what stopped processes left there, or enlarge it"));
         }
-        return totalMib < wantedMib ?
-            WARNING.of(topic, state + ", but the process may need " + wantedMib + "; " + cure) : OK.of(topic, state);
+        if (totalMib < wantedMib)
+        {
+            return WARNING.of(topic, state + ", but the process may need " + wantedMib + "; " + cure);
+        }
+        final long wantedFreeMib = wantedMib / WANTED_PER_FREE;
+        return freeMib >= wantedFreeMib ? OK.of(topic, state) : WARNING.of(topic, state +
+            ", but a process that starts needs " + wantedFreeMib + "; delete what other programs left there, or " +
+            "enlarge it");
     }
 
     /** A node only reserves its maximum heap, and checks the memory against its state instead. */

@@ -51,6 +51,8 @@ class HostChecksTest
     {
         assertEquals(OK, MemoryCheck.sharedMemory("/dev/shm", 1_024, 900, 1_024).level());
         assertEquals(WARNING, MemoryCheck.sharedMemory("/dev/shm", 64, 64, 1_024).level());
+        assertEquals(OK, MemoryCheck.sharedMemory("/dev/shm", 1_024, 256, 1_024).level());
+        assertEquals(WARNING, MemoryCheck.sharedMemory("/dev/shm", 1_024, 255, 1_024).level());
         assertEquals(FAILED, MemoryCheck.sharedMemory("/dev/shm", 1_024, 10, 1_024).level());
         assertEquals(OK, MemoryCheck.heap(ProcessPlan.Role.GATEWAY, 1_024, 1_536).level());
         assertEquals(WARNING, MemoryCheck.heap(ProcessPlan.Role.GATEWAY, 1_024, 1_535).level());
