@@ -145,7 +145,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
         else if (!isFromNode &&
             (ReplayRequestDecoder.TEMPLATE_ID == templateId || BoundedReplayRequestDecoder.TEMPLATE_ID == templateId))
         {
-            if (!buffers.admitsRequest(imageId))
+            if (!buffers.admitsReplay(imageId))
             {
                 // Aeron then answers as it does at the limit of replays.
                 context.maxConcurrentReplays(0);

@@ -26,6 +26,7 @@ final class BudgetedLog implements RawLog
     private long startPosition = Aeron.NULL_VALUE;
     private long imagePosition;
     private long usedBytes;
+    private boolean hasGrown;
     private boolean isEvicted;
 
     BudgetedLog(final LogBufferBudget budget, final long id, final RawLog file, final boolean isImage)
@@ -73,8 +74,8 @@ final class BudgetedLog implements RawLog
         imagePosition = highestPosition;
     }
 
-    /** Renews {@link #usedBytes}, and returns whether it has grown. */
-    boolean measure()
+    /** Renews {@link #usedBytes} and {@link #hasGrown}. */
+    void measure()
     {
         long position = imagePosition;
         if (!isImage)
@@ -87,7 +88,18 @@ final class BudgetedLog implements RawLog
         }
         final long before = usedBytes;
         usedBytes = Math.min(position - startPosition, length(termLength()));
-        return usedBytes > before;
+        hasGrown = usedBytes > before;
+    }
+
+    boolean hasGrown()
+    {
+        return hasGrown;
+    }
+
+    /** Whether it has taken no more than a session with the documented term length, and its client has logged on. */
+    boolean isSmall()
+    {
+        return usedBytes <= SESSION_BYTES && Priority.ANONYMOUS != priority;
     }
 
     /** Padding counts, because the driver touches it when it cleans the term. */
@@ -96,20 +108,14 @@ final class BudgetedLog implements RawLog
         return usedBytes;
     }
 
-    /** What this buffer may still touch without an eviction being able to stop it. Small ones live off the reserve. */
-    long owedBytes()
+    /** What a replay may touch before an eviction can stop it: half a term. Shorter terms live off the floors. */
+    long runAheadBytes()
     {
-        if (isEvicted || termLength() < LogBufferAllocator.LOG_TERM_LENGTH)
+        if (isEvicted || isImage || Priority.NODE == priority || termLength() < LogBufferAllocator.LOG_TERM_LENGTH)
         {
             return 0;
         }
-        final long untouchedBytes = length(termLength()) - usedBytes;
-        if (Priority.NODE == priority)
-        {
-            return untouchedBytes;
-        }
-        // A publisher may run half a term ahead of the conductor.
-        return isImage ? 0 : Math.min(untouchedBytes, termLength() / 2);
+        return Math.min(length(termLength()) - usedBytes, termLength() / 2);
     }
 
     boolean isEvicted()

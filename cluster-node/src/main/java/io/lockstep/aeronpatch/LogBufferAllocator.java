@@ -30,13 +30,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * Creates the log buffers of a node's media driver, always sparse, and gives each its priority in a
  * {@link LogBufferBudget}.
  * <p>
  * Aeron leaks the socket of a publication that fails. So the request for one is rejected instead, by
- * {@link #admitsRequest}. Any thread may call the package-private methods. All else runs on the driver's conductor.
+ * {@link #admitsRequest}. Any thread may call the package-private methods and read the counts. All else runs on the
+ * driver's conductor.
  */
 public final class LogBufferAllocator implements LogFactory
 {
@@ -57,6 +59,8 @@ public final class LogBufferAllocator implements LogFactory
     private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final AtomicLong nextWarningNs = new AtomicLong(System.nanoTime());
+    private final AtomicLong evictionCount = new AtomicLong();
+    private final AtomicLong rejectionCount = new AtomicLong();
     private final LogBufferBudget budget;
     private final MemberAddressTracker members;
     private MediaDriver.Context context;
@@ -111,8 +115,35 @@ public final class LogBufferAllocator implements LogFactory
             .congestControlSupplier(this::admitImage);
     }
 
+    /** The free shared memory, less what the Raft log and the events will still touch. It may be negative. */
+    public long spareBytes()
+    {
+        return budget.spareBytes();
+    }
+
+    public long evictionCount()
+    {
+        return evictionCount.get();
+    }
+
+    /** Each attempt counts. A sender repeats its attempt to connect several times a second. */
+    public long rejectionCount()
+    {
+        return rejectionCount.get();
+    }
+
     /** Whether there is room for a publication that answers a request from this image. If not, it logs why. */
     boolean admitsRequest(final long imageId)
+    {
+        return admits(imageId, budget::lack);
+    }
+
+    boolean admitsReplay(final long imageId)
+    {
+        return admits(imageId, budget::lackForReplay);
+    }
+
+    private boolean admits(final long imageId, final Function<Priority, String> lackOfMemory)
     {
         final BudgetedLog image = budget.find(imageId);
         final Priority priority = null == image ? Priority.CLIENT : image.priority();
@@ -121,9 +152,10 @@ public final class LogBufferAllocator implements LogFactory
         final int limitBytes = Priority.PEER == priority ? 2 * MAX_QUEUED_BYTES : MAX_QUEUED_BYTES;
         final String lack = Priority.NODE != priority && queuedBytes > limitBytes ?
             "the media driver has " + queuedBytes + " bytes of commands queued, and the limit is " + limitBytes :
-            budget.lack(priority);
+            lackOfMemory.apply(priority);
         if (null != lack)
         {
+            rejectionCount.incrementAndGet();
             final long nowNs = System.nanoTime();
             final long dueNs = nextWarningNs.get();
             if (nowNs - dueNs >= 0 && nextWarningNs.compareAndSet(dueNs, nowNs + WARNING_INTERVAL_NS))
@@ -169,8 +201,9 @@ public final class LogBufferAllocator implements LogFactory
         if (newestPublicationId == id)
         {
             final String channel = newestChannel.originalUriString();
-            log.classify(priorityOfPublication(newestChannel, newestStreamId), (reason) ->
+            log.classify(priorityOfPublication(newestChannel, newestStreamId, termLength), (reason) ->
             {
+                evictionCount.incrementAndGet();
                 LOG.warn("closed the stream to {}, whose buffer uses {} bytes: {}", channel, log.usedBytes(), reason);
                 stopPublication(id);
             });
@@ -178,7 +211,7 @@ public final class LogBufferAllocator implements LogFactory
         return budget.add(log);
     }
 
-    private Priority priorityOfPublication(final UdpChannel channel, final int streamId)
+    private Priority priorityOfPublication(final UdpChannel channel, final int streamId, final int termLength)
     {
         final boolean isToMember = members.isMember(channel.remoteData());
         // The leader's log has a tag, which a client's channel loses in the filter.
@@ -187,7 +220,8 @@ public final class LogBufferAllocator implements LogFactory
         {
             return Priority.NODE;
         }
-        return isToMember ? Priority.PEER : Priority.CLIENT;
+        // Otherwise the replays of consumers on a member's host would outlast every session.
+        return isToMember && termLength < LOG_TERM_LENGTH ? Priority.PEER : Priority.CLIENT;
     }
 
     @Override
@@ -216,11 +250,13 @@ public final class LogBufferAllocator implements LogFactory
         final String lack = budget.lack(priority);
         if (null != lack)
         {
+            rejectionCount.incrementAndGet();
             throw new AeronEvent("rejected a connection from " + source + ": " + lack);
         }
         final BudgetedLog log = budget.add(newestImage);
         log.classify(priority, (reason) ->
         {
+            evictionCount.incrementAndGet();
             LOG.warn("disconnected {}, whose buffer with term-length={} uses {} bytes: {}",
                 source, termLength, log.usedBytes(), reason);
             rejectImage(imageId, "disconnected with term-length=" + termLength + ": " + reason);

@@ -12,32 +12,42 @@ import java.util.function.LongSupplier;
  * Keeps a reserve of shared memory free, by evicting the log buffers of clients. The buffers are sparse files, and a
  * process dies if it touches a page that the file system cannot back.
  * <p>
- * The spare memory is the file system's free space, less what the node's own streams will still touch. Below the
+ * The spare memory is the file system's free space, less what the Raft log and the events will still touch. Below the
  * reserve, the largest buffers of the lowest priority are evicted. Their memory returns only after Aeron's linger. So
  * each priority also has a floor within the reserve, below which a buffer is evicted as soon as it grows.
  * <p>
- * Any thread may call {@link #find} and {@link #lack}. All else runs on the driver's conductor.
+ * A quiet exchange may never touch what it could. So new buffers, and the small ones of clients that have logged on,
+ * depend only on the free space, and only on their floor.
+ * <p>
+ * Any thread may call {@link #find}, {@link #spareBytes} and the methods that tell a lack. All else runs on the
+ * driver's conductor.
  */
 final class LogBufferBudget
 {
-    /** It holds the log of the next leadership term. */
-    static final long RESERVE_BYTES = 64L << 20;
+    /** One more log: that of the next leadership term, or a replay for a catch-up or a background snapshot. */
+    static final long RESERVE_BYTES = 3L * LogBufferAllocator.LOG_TERM_LENGTH;
+    /** The Raft log and the events, once they have wrapped. */
+    static final long LIVE_BYTES = 2 * RESERVE_BYTES;
     /** A logon takes less, and evicting such a buffer would gain nothing. */
     static final long NEGLIGIBLE_BYTES = 32 * 1024;
 
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long CHECK_INTERVAL_BYTES = 4L << 20;
     private static final int EIGHTHS = 8;
-    private static final Comparator<BudgetedLog> EVICTION_ORDER = Comparator.comparing(BudgetedLog::priority)
+    private static final Comparator<BudgetedLog> EVICTION_ORDER = Comparator.comparing(BudgetedLog::isSmall)
+        .thenComparing(BudgetedLog::priority)
         .thenComparing(Comparator.comparingLong(BudgetedLog::usedBytes).reversed());
 
     private final List<BudgetedLog> logs = new ArrayList<>();
     private final Map<Long, BudgetedLog> logById = new ConcurrentHashMap<>();
-    private final LongSupplier freeBytes;
-    private final long reserveBytes;
+    private final LongSupplier freeSpace;
+    private final long logReserveBytes;
     private final long maxOwedBytes;
     private final int maxCount;
-    private volatile long spareBytes = Long.MAX_VALUE;
+    private volatile long freeBytes = Long.MAX_VALUE;
+    private volatile long owedBytes;
+    private volatile long runAheadBytes;
+    private long snapshotBytes;
     private long checkedNs;
     private long uncheckedBytes;
 
@@ -49,7 +59,7 @@ final class LogBufferBudget
         /** An image that has touched more than the documented term length allows. */
         LARGE_TERMS(6),
         CLIENT(3),
-        /** From or to a member's address, which a client on that host shares. */
+        /** From or to a member's address, which a client on that host shares. A replay of events is a client's. */
         PEER(1),
         /** Never evicted. */
         NODE(0);
@@ -63,13 +73,14 @@ final class LogBufferBudget
     }
 
     /** @param maxCount the number of buffers at which clients are rejected. Peers have a fifth more. */
-    LogBufferBudget(final long totalBytes, final LongSupplier freeBytes, final int maxCount)
+    LogBufferBudget(final long totalBytes, final LongSupplier freeSpace, final int maxCount)
     {
-        this.freeBytes = freeBytes;
+        this.freeSpace = freeSpace;
         this.maxCount = maxCount;
         // A quiet exchange runs in less shared memory than its streams could touch.
-        reserveBytes = Math.min(RESERVE_BYTES, totalBytes / 16);
+        logReserveBytes = Math.min(RESERVE_BYTES, totalBytes / 16);
         maxOwedBytes = totalBytes / 4;
+        owedBytes = Math.min(LIVE_BYTES, maxOwedBytes);
     }
 
     BudgetedLog add(final BudgetedLog log)
@@ -91,8 +102,25 @@ final class LogBufferBudget
         return logById.get(id);
     }
 
+    /** Negative if the Raft log and the events could not wrap. */
+    long spareBytes()
+    {
+        return freeSpace.getAsLong() - owedBytes;
+    }
+
     /** Why there is no room for a new buffer, or null if there is. */
     String lack(final Priority priority)
+    {
+        return lack(priority, freeBytes);
+    }
+
+    /** As {@link #lack(Priority)}, for a buffer that fills before an eviction could stop it. */
+    String lackForReplay(final Priority priority)
+    {
+        return lack(priority, freeBytes - runAheadBytes);
+    }
+
+    private String lack(final Priority priority, final long availableBytes)
     {
         if (Priority.NODE == priority)
         {
@@ -105,7 +133,7 @@ final class LogBufferBudget
             return "the node has reached its limit of " + limit + " log buffers";
         }
         final long floorBytes = floorBytes(isPeer ? Priority.PEER : Priority.CLIENT);
-        return spareBytes < floorBytes ? shortage(floorBytes) : null;
+        return availableBytes < floorBytes ? shortage(availableBytes, floorBytes) : null;
     }
 
     /** @param consumedBytes how far an image has advanced. The driver is about to clean as much. */
@@ -122,34 +150,75 @@ final class LogBufferBudget
 
     private void check()
     {
-        long owedBytes = 0;
-        for (int i = 0; i < logs.size(); i++)
-        {
-            owedBytes += logs.get(i).owedBytes();
-        }
-        spareBytes = freeBytes.getAsLong() - Math.min(owedBytes, maxOwedBytes);
-
-        long expectedBytes = spareBytes;
+        long ownBytes = 0;
+        long ownSnapshotBytes = 0;
+        long aheadBytes = 0;
         for (int i = 0; i < logs.size(); i++)
         {
             final BudgetedLog log = logs.get(i);
-            if (log.measure() && isEvictable(log) && spareBytes < floorBytes(log.priority()))
+            log.measure();
+            aheadBytes += log.runAheadBytes();
+            if (Priority.NODE == log.priority() && log.termLength() >= LogBufferAllocator.LOG_TERM_LENGTH)
             {
-                log.evict(shortage(floorBytes(log.priority())));
+                ownBytes += log.usedBytes();
             }
-            expectedBytes += log.isEvicted() ? log.usedBytes() : 0;
+            else if (Priority.NODE == log.priority() && log.termLength() > LogBufferAllocator.SESSION_TERM_LENGTH)
+            {
+                ownSnapshotBytes += log.usedBytes();
+                snapshotBytes = Math.max(snapshotBytes, log.usedBytes());
+            }
         }
-        while (expectedBytes < reserveBytes)
+        freeBytes = freeSpace.getAsLong();
+        owedBytes = Math.min(Math.max(0, LIVE_BYTES - ownBytes), maxOwedBytes);
+        runAheadBytes = aheadBytes;
+
+        // A background snapshot reads the previous one and writes the next, while the replay of the log lingers.
+        final long reserveBytes = logReserveBytes + Math.min(2 * snapshotBytes, logReserveBytes / 2);
+        // The node is using its reserve as intended, and needs no second one meanwhile.
+        long returningBytes = Math.min(Math.max(0, ownBytes - LIVE_BYTES) + ownSnapshotBytes, reserveBytes);
+        for (int i = 0; i < logs.size(); i++)
         {
-            final BudgetedLog victim = logs.stream().filter(this::isEvictable).min(EVICTION_ORDER).orElse(null);
-            // Other programs may have taken the reserve, and a node without its peers serves nobody.
-            if (null == victim || Priority.PEER == victim.priority() && expectedBytes >= floorBytes(Priority.PEER))
+            final BudgetedLog log = logs.get(i);
+            final long availableBytes = availableBytes(log) - (log.runAheadBytes() > 0 ? aheadBytes : 0);
+            if (log.hasGrown() && isEvictable(log) && availableBytes < floorBytes(log.priority()))
             {
-                return;
+                log.evict(shortage(availableBytes, floorBytes(log.priority())));
             }
-            victim.evict(shortage(reserveBytes));
-            expectedBytes += victim.usedBytes();
+            returningBytes += log.isEvicted() ? log.usedBytes() : 0;
         }
+        BudgetedLog victim;
+        while (null != (victim = nextVictim(reserveBytes, returningBytes)))
+        {
+            victim.evict(shortage(availableBytes(victim), neededBytes(victim, reserveBytes)));
+            returningBytes += victim.usedBytes();
+        }
+    }
+
+    /** Null if there is none. A node may be short of its reserve for good, so this allocates nothing. */
+    private BudgetedLog nextVictim(final long reserveBytes, final long returningBytes)
+    {
+        BudgetedLog victim = null;
+        for (int i = 0; i < logs.size(); i++)
+        {
+            final BudgetedLog log = logs.get(i);
+            if (isEvictable(log) && availableBytes(log) + returningBytes < neededBytes(log, reserveBytes) &&
+                (null == victim || EVICTION_ORDER.compare(log, victim) < 0))
+            {
+                victim = log;
+            }
+        }
+        return victim;
+    }
+
+    /** Other programs may have taken the reserve, and a node without its peers or its sessions serves no client. */
+    private long neededBytes(final BudgetedLog log, final long reserveBytes)
+    {
+        return log.isSmall() || Priority.PEER == log.priority() ? floorBytes(log.priority()) : reserveBytes;
+    }
+
+    private long availableBytes(final BudgetedLog log)
+    {
+        return log.isSmall() ? freeBytes : freeBytes - owedBytes;
     }
 
     private boolean isEvictable(final BudgetedLog log)
@@ -159,11 +228,12 @@ final class LogBufferBudget
 
     private long floorBytes(final Priority priority)
     {
-        return reserveBytes / EIGHTHS * priority.floorEighths;
+        return logReserveBytes / EIGHTHS * priority.floorEighths;
     }
 
-    private String shortage(final long neededBytes)
+    private static String shortage(final long availableBytes, final long neededBytes)
     {
-        return "the node has " + Math.max(0, spareBytes) + " bytes of shared memory to spare, and keeps " + neededBytes;
+        return "the node has " + Math.max(0, availableBytes) + " bytes of shared memory to spare, and keeps " +
+            neededBytes;
     }
 }

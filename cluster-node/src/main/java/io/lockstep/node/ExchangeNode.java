@@ -145,7 +145,7 @@ public final class ExchangeNode implements AutoCloseable
             final LatestSnapshotTracker snapshots =
                 new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
             statusPages = new NodeStatusPages(configuration, status, counters, snapshots, contexts.clusterDir(),
-                divergenceMonitor, integrity, this::unprovenReason, archiveStatus);
+                divergenceMonitor, integrity, this::unprovenReason, archiveStatus, contexts.buffers());
             archive = contexts.launchArchive(integrity.archivePolicies());
             eventDisk = contexts.eventDisk(archive);
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());

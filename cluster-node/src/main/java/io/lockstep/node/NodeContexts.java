@@ -132,6 +132,11 @@ final class NodeContexts implements StorageContext
             aeronDir, configuration.members().stream().map(NodeConfiguration.Member::host).toList());
     }
 
+    LogBufferAllocator buffers()
+    {
+        return buffers;
+    }
+
     File archiveDir()
     {
         return archiveDir;

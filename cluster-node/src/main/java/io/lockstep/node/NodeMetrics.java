@@ -1,5 +1,6 @@
 package io.lockstep.node;
 
+import io.lockstep.aeronpatch.LogBufferAllocator;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.metrics.AeronMetrics;
@@ -99,6 +100,14 @@ final class NodeMetrics
         "System clock minus cluster time, which follows the majority's clocks. Up to 0.2 s is normal lag.");
     private static final Metric DROPPED_REPLIES = LIST.counter(
         "lockstep_dropped_replies_total", "Replies dropped because the client was too slow or disconnecting.");
+    private static final Metric SPARE_MEMORY = LIST.gauge("lockstep_shared_memory_spare_bytes",
+        "Free shared memory, less what the Raft log and the events will still touch. Below the reserve of 48 to " +
+        "72 MiB, large log buffers of clients are evicted.");
+    private static final Metric EVICTIONS = LIST.counter("lockstep_log_buffer_evictions_total",
+        "Streams closed for lack of shared memory, or because their sender ignored its window.");
+    private static final Metric REJECTIONS = LIST.counter("lockstep_log_buffer_rejections_total",
+        "Attempts to open a connection, a session or a replay that were rejected for lack of shared memory, or at " +
+        "a limit of the media driver.");
     private static final Metric ERRORS = LIST.counter("lockstep_errors_total", "Errors on all threads of the node.");
 
     private static final Pattern LOOPBACK = Pattern.compile("127\\.[0-9.]+|localhost|\\[?::1]?");
@@ -123,6 +132,7 @@ final class NodeMetrics
     private final LatestSnapshotTracker snapshots;
     /** Null without an event archive. */
     private final EventArchiveStatus archive;
+    private final LogBufferAllocator buffers;
     private final ProcessMetrics process;
     private final long snapshotIntervalSeconds;
     private final int nodeId;
@@ -135,8 +145,10 @@ final class NodeMetrics
         final ServiceStatus status,
         final NodeCounters aeronCounters,
         final LatestSnapshotTracker snapshots,
-        final EventArchiveStatus archive)
+        final EventArchiveStatus archive,
+        final LogBufferAllocator buffers)
     {
+        this.buffers = buffers;
         this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.nodeId = configuration.nodeId();
         // On loopback the exchange is a trial, which the manual's examples use.
@@ -190,6 +202,9 @@ final class NodeMetrics
         }
         scrape.add(SNAPSHOT_FAILURES, status.failedSnapshotCount());
         scrape.add(DROPPED_REPLIES, status.droppedReplyCount());
+        scrape.add(SPARE_MEMORY, buffers.spareBytes());
+        scrape.add(EVICTIONS, buffers.evictionCount());
+        scrape.add(REJECTIONS, buffers.rejectionCount());
         scrape.add(DIFFERENCES, status.differenceCount());
         scrape.add(ERRORS, status.errorCount());
         process.addTo(scrape);

@@ -5,6 +5,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.aeronpatch.ConsensusInternals;
+import io.lockstep.aeronpatch.LogBufferAllocator;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
@@ -53,7 +54,8 @@ final class NodeStatusPages implements AutoCloseable
         final DivergenceMonitor divergence,
         final IntegrityGuard integrity,
         final Supplier<String> unprovenReason,
-        final EventArchiveStatus archiveStatus)
+        final EventArchiveStatus archiveStatus,
+        final LogBufferAllocator buffers)
     {
         this.nodeId = configuration.nodeId();
         this.dataDir = configuration.dataDir();
@@ -63,7 +65,7 @@ final class NodeStatusPages implements AutoCloseable
         this.divergence = divergence;
         this.integrity = integrity;
         this.unprovenReason = unprovenReason;
-        this.metrics = new NodeMetrics(configuration, status, counters, snapshots, archiveStatus);
+        this.metrics = new NodeMetrics(configuration, status, counters, snapshots, archiveStatus, buffers);
         server = new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, this::notReadyReason)
             .page("/status", StatusServer.JSON, this::statusJson)
             .page("/metrics", Scrape.CONTENT_TYPE, this::metricsText)

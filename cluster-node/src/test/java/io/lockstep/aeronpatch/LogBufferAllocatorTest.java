@@ -10,6 +10,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.lockstep.net.MediaDrivers;
+import io.lockstep.sbe.EventStream;
 import io.lockstep.testing.Await;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -37,6 +38,7 @@ class LogBufferAllocatorTest
 {
     private static final int MIB = 1024 * 1024;
     private static final long RESERVE = LogBufferBudget.RESERVE_BYTES;
+    private static final long OWED = LogBufferBudget.LIVE_BYTES;
     private static final int MAX_COUNT = 10;
     private static final int INGRESS = AeronCluster.Configuration.ingressStreamId();
     private static final int ARCHIVE = AeronArchive.Configuration.controlStreamId();
@@ -72,16 +74,18 @@ class LogBufferAllocatorTest
         final Publication largest = loggedOn(send(connected(ingress, "16m"), 6 * MIB));
         final Publication anonymous = send(connected(ingress, "1m"), MIB);
 
-        setFree(RESERVE - MIB / 2);
-        awaitError("disconnected with term-length=1048576: the node has 66584576 bytes of shared memory to spare");
+        setFree(OWED + RESERVE - MIB / 2);
+        awaitError("disconnected with term-length=1048576: the node has 49807360 bytes of shared memory to spare");
         Await.until("it is disconnected", () -> !anonymous.isConnected());
         send(largest, 7 * MIB);
 
-        setFree(RESERVE - 2 * MIB);
+        setFree(OWED + RESERVE - 2 * MIB);
         Await.until("it is disconnected", () -> !largest.isConnected());
         send(large, 5 * MIB);
         send(modest, 5 * MIB);
         assertTrue(quiet.isConnected());
+        assertEquals(List.of(2L, 0L, RESERVE - 2 * MIB),
+            List.of(allocator.evictionCount(), allocator.rejectionCount(), allocator.spareBytes()));
     }
 
     @Test
@@ -91,7 +95,7 @@ class LogBufferAllocatorTest
         final Publication first = send(connected(ingress, "16m"), 20 * MIB);
         final Publication second = connected(ingress, "1m");
         final Publication modest = loggedOn(connected(ingress, "1m"));
-        setFree(RESERVE - 18 * MIB);
+        setFree(OWED + RESERVE - 18 * MIB);
         Await.until("it is disconnected", () -> !first.isConnected());
         send(modest, MIB);
 
@@ -103,9 +107,9 @@ class LogBufferAllocatorTest
     @Test
     void shouldCloseAReplayButNotTheLogAndCountWhatTheLogWillTouch()
     {
-        start("192.0.2.1");
+        start(HOST);
         connected(ingress, "64k");
-        final Subscription reader = subscribe(client, StoredRecording.LOG_STREAM_ID);
+        final Subscription reader = subscribe(client, EventStream.STREAM_ID + 1);
         final String channel = "aeron:udp?term-length=16m|endpoint=" + reader.resolvedEndpoint();
         final Publication replay = node.addExclusivePublication(channel, reader.streamId());
         final Subscription follower = subscribe(client, StoredRecording.LOG_STREAM_ID);
@@ -113,9 +117,11 @@ class LogBufferAllocatorTest
             "aeron:udp?tags=1,2|term-length=16m|endpoint=" + follower.resolvedEndpoint(), follower.streamId());
         setFree(freeBytes);
         Await.until("both have grown", () ->
-            offer(replay, reader) && offer(log, follower) && Math.min(replay.position(), log.position()) > MIB);
+            offer(replay, reader) && offer(log, follower) &&
+            Math.min(replay.position(), log.position()) > 4 * MIB);
 
-        setFree(RESERVE + 16 * MIB);
+        // A peer's buffer would stay.
+        setFree(OWED - log.position() + RESERVE / 2);
 
         final long end = replay.position();
         Await.until("the replay has ended", () -> offer(replay, reader) && !replay.isConnected());
@@ -145,6 +151,7 @@ class LogBufferAllocatorTest
         final Publication first = connected(ingress, "64k");
         setFree(RESERVE / 4);
         assertFalse(allocator.admitsRequest(image(ingress, first).correlationId()));
+        assertEquals(1, allocator.rejectionCount());
 
         assertTrue(allocator.admitsRequest(image(archive, connected(archive, "64k")).correlationId()));
     }
@@ -161,7 +168,7 @@ class LogBufferAllocatorTest
         Await.until("both have grown", () -> offer(votes, consensus) && offer(requests, archive) &&
             Math.min(votes.position(), requests.position()) > MIB);
 
-        setFree(RESERVE / 2);
+        setFree(RESERVE / 4);
         Await.until("the client is disconnected", () -> !session.isConnected());
         Await.until(errors::toString, () -> offer(requests, archive) && requests.position() > 8 * MIB);
 
@@ -179,7 +186,8 @@ class LogBufferAllocatorTest
 
         publication(subscribe(node, ARCHIVE), "64k");
 
-        awaitError("the node has 16777216 bytes of shared memory to spare, and keeps 25165824");
+        awaitError("the node has 12582912 bytes of shared memory to spare, and keeps 18874368");
+        assertTrue(allocator.rejectionCount() > 0);
     }
 
     @Test

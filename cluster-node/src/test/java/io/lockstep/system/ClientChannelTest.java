@@ -118,6 +118,23 @@ class ClientChannelTest
 
     @Test
     @Tag("slow")
+    void shouldServeAQuietExchangeWhenOtherFilesLeaveLittleSharedMemory() throws IOException, InterruptedException
+    {
+        startProcesses(1, "1g", "fallocate -l 874MiB /dev/shm/other");
+
+        sendOverThreeTerms(connect(5, "term-length=1m"));
+        connect(5, "term-length=16m");
+
+        clients.forEach(this::sell);
+        assertAnotherFirmIsServed();
+        final String metrics = nodes.read(0, "/metrics");
+        assertTrue(metrics.contains("\nlockstep_shared_memory_spare_bytes -"), metrics);
+        assertTrue(metrics.contains("\nlockstep_log_buffer_evictions_total 0\n"), this::logs);
+        assertTrue(metrics.contains("\nlockstep_log_buffer_rejections_total 0\n"), this::logs);
+    }
+
+    @Test
+    @Tag("slow")
     void shouldSurviveConnectionsThatNeverAuthenticate() throws IOException, InterruptedException
     {
         startProcesses(1, "512m");
@@ -162,8 +179,14 @@ class ClientChannelTest
 
     private void startProcesses(final int count, final String shmSize) throws IOException, InterruptedException
     {
+        startProcesses(count, shmSize, "true");
+    }
+
+    private void startProcesses(final int count, final String shmSize, final String preparation)
+        throws IOException, InterruptedException
+    {
         final List<String> wrapper = List.of("unshare", "--map-root-user", "--mount", "sh", "-c",
-            "mount -t tmpfs -o size=" + shmSize + " tmpfs /dev/shm && exec \"$@\"", "sh");
+            "mount -t tmpfs -o size=" + shmSize + " tmpfs /dev/shm && " + preparation + " && exec \"$@\"", "sh");
         assumeTrue(0 == new ProcessBuilder(wrapper).start().waitFor(), "no mount namespaces");
         use(TestCluster.prepare(count));
         nodes = new NodeProcesses(dir, wrapper);
