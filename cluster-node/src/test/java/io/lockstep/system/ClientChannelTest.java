@@ -111,7 +111,7 @@ class ClientChannelTest
 
         assertTrue(logs().contains("whose buffer with term-length=16777216 uses"), this::logs);
         quiet.forEach(this::sell);
-        assertEquals(sessionIds, quiet.stream().map(TestClient::sessionId).toList());
+        assertEquals(sessionIds, quiet.stream().map(TestClient::sessionId).toList(), this::logs);
         assertAnotherFirmIsServed();
         assertEquals(terms, leadershipTerms());
     }
