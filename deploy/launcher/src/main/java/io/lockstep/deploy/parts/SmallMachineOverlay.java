@@ -4,6 +4,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.ScyllaLink;
+import io.lockstep.settings.Defaults;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.tools.roles.ProcessRole;
 import io.lockstep.util.UncheckedIo;
@@ -55,9 +56,9 @@ public record SmallMachineOverlay(Instance instance, boolean hasStores, int core
         if (instance.hasOverlay() && NODE == role)
         {
             values.put("datagram.bytes", "8192");
-            if (!hasStores && !options.isLowLatency())
+            if (!hasStores && !options.isLowLatency() && instance.defaults().release().compareTo(Defaults.V0_8) >= 0)
             {
-                // The nodes start together, so each gets a fraction of a core for its warm-up.
+                // The nodes start together, so each gets a fraction of a core. Earlier defaults keep their quick start.
                 values.put("warm.up.ms", "8000");
             }
             if (hasStores && cores <= JvmCommandBuilder.FEW_CORES && !options.isLowLatency())

@@ -155,6 +155,9 @@ class ConfigurationTest
         final List<String> processes = List.of(Instance.node(0), Instance.GATEWAY);
         saved.save(settings);
         TextFile.write(saved.ownSettings(Instance.BRIDGE), "cql.ranges=64\n");
+        assertEquals(
+            List.of("overlay  node: datagram.bytes=8192"), OverrideReporter.ofTemporaryExchange(saved, processes));
+        saved.save(settings, SetUpDefaults.of(Defaults.V0_8));
         assertEquals(List.of("overlay  node: datagram.bytes=8192 warm.up.ms=8000"),
             OverrideReporter.ofTemporaryExchange(saved, processes));
 
