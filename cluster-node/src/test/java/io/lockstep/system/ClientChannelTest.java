@@ -265,7 +265,7 @@ class ClientChannelTest
         });
     }
 
-    /** Each request names another stream, to which nobody subscribes. */
+    /** Each request names another stream, which has no subscriber. */
     private void requestSessionsUntilRejected()
     {
         final Publication requests = ingress("term-length=1m");

@@ -32,7 +32,7 @@ public enum ChangedDefault
         "without a CQL store, a FIX order that was replaced at level 8 can read as cancelled although its chain filled",
         "A program must expect `-1127` for an old order that it replaced below level 9. Release 0.7.0 rejects the key"),
     READY_WHILE_LAGGING("ready.while.lagging", "gateway", V0_8, "false", "true",
-        "under overload a load balancer drops all gateways together, and nobody can cancel",
+        "under overload a load balancer drops all gateways together, and no customer can cancel",
         "A ready gateway may answer queries with `-1001`. Release 0.7.0 rejects the key"),
     PAYOUT_FENCE("fence.payouts", "standby", V0_7, "false", "true",
         "without the payout fence, two sites can both pay a withdrawal",
