@@ -7,6 +7,7 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.sbe.order.ChainRole;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -102,7 +103,7 @@ class ClosedOrdersTest
         samples.draft.requestTimeNs = requestTimesNs[index];
         // Ids are not in the order of ending, as orders rest for some time.
         final Order order = samples.create(orderId(index), owner);
-        closed.add(order, idHash(index), OrderStatus.CANCELED, CloseReason.USER_REQUEST);
+        closed.add(order, idHash(index), OrderStatus.CANCELED, CloseReason.USER_REQUEST, ChainRole.UNKNOWN);
         samples.memory.discard(order);
     }
 

@@ -6,6 +6,7 @@ import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
+import io.lockstep.sbe.order.ChainRole;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ class OpenOrderIndexTest
 
     private void end(final Open open)
     {
-        registry.end(samples.at(open.ref()), OrderStatus.CANCELED, CloseReason.USER_REQUEST);
+        registry.end(samples.at(open.ref()), OrderStatus.CANCELED, CloseReason.USER_REQUEST, ChainRole.UNKNOWN);
         registry.discard(samples.at(open.ref()));
     }
 
