@@ -175,7 +175,10 @@ final class LogBufferBudget
         // A background snapshot reads the previous one and writes the next, while the replay of the log lingers.
         final long reserveBytes = logReserveBytes + Math.min(2 * snapshotBytes, logReserveBytes / 2);
         // The node is using its reserve as intended, and needs no second one meanwhile.
-        long returningBytes = Math.min(Math.max(0, ownBytes - LIVE_BYTES) + ownSnapshotBytes, reserveBytes);
+        final long borrowedBytes = Math.min(Math.max(0, ownBytes - LIVE_BYTES) + ownSnapshotBytes, reserveBytes);
+        long returningBytes = borrowedBytes;
+        // But large buffers must make room before the small ones reach their floor.
+        final long keptBytes = Math.max(reserveBytes, borrowedBytes + floorBytes(Priority.CLIENT));
         for (int i = 0; i < logs.size(); i++)
         {
             final BudgetedLog log = logs.get(i);
@@ -187,9 +190,9 @@ final class LogBufferBudget
             returningBytes += log.isEvicted() ? log.usedBytes() : 0;
         }
         BudgetedLog victim;
-        while (null != (victim = nextVictim(reserveBytes, returningBytes)))
+        while (null != (victim = nextVictim(keptBytes, returningBytes)))
         {
-            victim.evict(shortage(availableBytes(victim), neededBytes(victim, reserveBytes)));
+            victim.evict(shortage(availableBytes(victim), neededBytes(victim, keptBytes)));
             returningBytes += victim.usedBytes();
         }
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -53,16 +54,21 @@ class LogBufferBudgetTest
     }
 
     @Test
-    void shouldServeAllThatLeavesRoomForAnotherLogAlsoWhileThatLogFills()
+    void shouldLetAnotherLogUseTheReserveUntilSmallBuffersAreAtRisk()
     {
         wrapOwnStreams();
-        Stream.generate(() -> open(Priority.CLIENT, 16, false)).limit(17).forEach((replay) -> touch(replay, 48));
-        assertEquals(50L * MIB, freeBytes);
+        final BudgetedLog session = touch(open(Priority.CLIENT, 1, true), 1);
+        final List<BudgetedLog> replays =
+            Stream.generate(() -> touch(open(Priority.CLIENT, 16, false), 48)).limit(17).toList();
+        assertEquals(49L * MIB, freeBytes);
         assertEquals(List.of(), evicted);
 
-        touch(open(Priority.NODE, 16, true), 48);
-
+        touch(open(Priority.NODE, 16, true), 31);
         assertEquals(List.of(), evicted);
+
+        setFree(17);
+        assertEquals(replays.subList(0, 1), evicted);
+        assertFalse(session.isEvicted());
     }
 
     @Test
