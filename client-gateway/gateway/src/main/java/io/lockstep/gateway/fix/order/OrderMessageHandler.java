@@ -262,13 +262,18 @@ final class OrderMessageHandler
             }));
     }
 
-    /** The exchange has compared the ids with the chain's first order, although they agree on its last. */
-    private static ApiException withClosedChain(final ApiException error, final Found found)
+    /** The exchange has compared the ids with a chain's first order, although they may agree on its last. */
+    private ApiException withClosedChain(final ApiException error, final Found found)
     {
-        final boolean isClosed = null != found.order() && !OrderChangePlanner.isOpen(found.order());
-        return RejectCode.UNKNOWN_ORDER == error.reject() && isClosed && !found.isAmbiguous() ?
-            RejectCodeMapper.errorOf(RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
-            "order " + found.order().orderId() + " has already closed") : error;
+        if (RejectCode.UNKNOWN_ORDER != error.reject() || !oldOrder().hasBoth() || found.isAmbiguous() ||
+            OrderChangePlanner.isOpen(found.order()))
+        {
+            return error;
+        }
+        final boolean isEvicted = null == found.order();
+        return RejectCodeMapper.errorOf(
+            isEvicted ? RejectCode.UNKNOWN_ORDER : RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
+            isEvicted ? "no open order has these ids" : "order " + found.order().orderId() + " has already closed");
     }
 
     /** An order with the very ids that were just rejected has been placed since, and is not meant. */
@@ -507,7 +512,8 @@ final class OrderMessageHandler
                 if (isAtLevel8)
                 {
                     rejectMessage(RejectCodeMapper.errorOf(RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
-                        "the order was replaced long ago; ask by the order id in the last ExecID (17) of its chain"));
+                        "the order was replaced long ago; while a CQL store answers, ask by the order id in the " +
+                        "last ExecID (17) of its chain"));
                 }
                 else
                 {

@@ -161,6 +161,7 @@ class ChainOrderIdTest
                 client.next("8", "39=4");
             }
 
+            assertHas(get(client.send("F", "11=h|41=oldc|37=" + chainId, BUY).next("9"), 58), "no open order");
             client.send("H", "11=r|37=" + reducedId, BUY).next("8", "150=I", "39=2", "38=3.000000", "14=3.000000");
             client.send("H", "11=p|37=" + plainId, BUY).next("8", "150=I", "39=4");
             assertHas(get(client.send("H", "11=oldc|37=" + (chainId + 2), BUY).next("j"), 58), "-1127");
