@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,6 +48,7 @@ class ClientChannelTest
     private static final int KIB = 1024;
     private static final int MTU = 8 * KIB;
     private static final int MESSAGES_PER_TURN = 16;
+    private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final Pattern RAFT_TERM = Pattern.compile("\"raftTermId\":\\d+");
 
     private final List<TestClient> clients = new ArrayList<>();
@@ -55,6 +57,7 @@ class ClientChannelTest
     private NodeProcesses nodes;
     private int nodeCount;
     private int orderCount;
+    private long nextKeepAliveNs = System.nanoTime();
 
     @TempDir
     private Path dir;
@@ -288,7 +291,12 @@ class ClientChannelTest
     private boolean keepAlive()
     {
         IntStream.range(0, nodeCount).forEach((nodeId) -> nodes.assertAlive(nodeId));
-        clients.forEach(TestClient::poll);
+        // A keep-alive in each turn would make megabytes, and so a quiet client would count as a large one.
+        if (System.nanoTime() - nextKeepAliveNs >= 0)
+        {
+            clients.forEach(TestClient::poll);
+            nextKeepAliveNs = System.nanoTime() + KEEP_ALIVE_INTERVAL_NS;
+        }
         return true;
     }
 
