@@ -468,9 +468,17 @@ final class MatchingEngine
         {
             contingencies.onClosed(order, status);
         }
-        final boolean isLater = order.hasExtras() && order.fields().has(OrderField.CHAIN_FILLED_QUANTITY) &&
-            Feature.KNOWN_CHAIN_ROLES.isOn(state.featureLevel);
-        state.orders.end(order, status, reason, isLater ? ChainRole.LATER : ChainRole.UNKNOWN);
+        state.orders.end(order, status, reason, chainRoleOf(order));
+    }
+
+    private ChainRole chainRoleOf(final Order order)
+    {
+        if (!Feature.KNOWN_CHAIN_ROLES.isOn(state.featureLevel))
+        {
+            return ChainRole.UNKNOWN;
+        }
+        final boolean isLater = order.hasExtras() && order.fields().has(OrderField.CHAIN_FILLED_QUANTITY);
+        return isLater ? ChainRole.LATER : ChainRole.NONE;
     }
 
     /** Triggers the stop orders that trades have reached, and activates the pending orders that are due. */

@@ -394,11 +394,9 @@ final class OrderCommandHandler
         {
             final Order replaced = state.orders.closed().latest();
             assert CloseReason.REPLACED == replaced.closeReason();
-            final boolean isFirst = null != replacement.options &&
-                replaced.orderId() == replacement.options.get(OrderField.CHAIN_ORDER_ID);
-            if (isFirst || ChainRole.LATER != replaced.chainRole())
+            if (null != replacement.options && replaced.orderId() == replacement.options.get(OrderField.CHAIN_ORDER_ID))
             {
-                replaced.onClosed(replaced.status(), CloseReason.REPLACED, isFirst ? ChainRole.FIRST : ChainRole.NONE);
+                replaced.onClosed(replaced.status(), CloseReason.REPLACED, ChainRole.FIRST);
             }
         }
     }

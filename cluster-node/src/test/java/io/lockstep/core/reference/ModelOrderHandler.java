@@ -166,10 +166,6 @@ final class ModelOrderHandler
         {
             replaced.chainRole = ChainRole.FIRST;
         }
-        else if (limits.featureLevel >= 9 && !ModelOrder.isOfChain(replaced.options))
-        {
-            replaced.chainRole = ChainRole.NONE;
-        }
         incoming.arrive(order);
         return Answer.done();
     }

@@ -73,8 +73,10 @@ final class ModelOrders
     {
         order.endStatus = status;
         order.endReason = reason;
-        order.chainRole =
-            limits.featureLevel >= 9 && ModelOrder.isOfChain(order.options) ? ChainRole.LATER : ChainRole.UNKNOWN;
+        if (limits.featureLevel >= 9)
+        {
+            order.chainRole = ModelOrder.isOfChain(order.options) ? ChainRole.LATER : ChainRole.NONE;
+        }
         order.endRules = order.instrument.definition;
         order.isWaiting = false;
         order.isPending = false;

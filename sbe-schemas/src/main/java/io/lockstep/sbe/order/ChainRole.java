@@ -3,13 +3,13 @@ package io.lockstep.sbe.order;
 /** A closed order's place in a chain. The core records it from feature level 9 on, and forgets the chain's fields. */
 public enum ChainRole
 {
-    /** The order is open, has closed below feature level 9, or is of no chain and has not been replaced. */
+    /** The order is open, or has closed below feature level 9. */
     UNKNOWN,
     /** The order's id is also the id of a chain that has continued. */
     FIRST,
     /** The order has continued a chain, so its own fills are not those of the chain. */
     LATER,
-    /** The order has been replaced, and is of no chain. */
+    /** The order is of no chain. */
     NONE;
 
     private static final ChainRole[] BY_CODE = values();
