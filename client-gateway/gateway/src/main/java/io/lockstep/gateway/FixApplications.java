@@ -32,8 +32,8 @@ final class FixApplications
         final Map<SessionKind, FixApplication.Factory> applications = new EnumMap<>(SessionKind.class);
         final ReportPublisher reports = new ReportPublisher();
         agent.observe(reports);
-        final OrderSessions orderSessions =
-            new OrderSessions(agent, gate, reports, store, fix.rejectsContradictions(), fix.keepsOrderId());
+        final OrderSessions orderSessions = new OrderSessions(
+            agent, gate, reports, store, fix.rejectsContradictions(), fix.keepsOrderId(), fix.rejectsUnknownChains());
         applications.put(SessionKind.ORDER_ENTRY, orderSessions::create);
         applications.put(SessionKind.DROP_COPY, orderSessions::create);
 

@@ -88,7 +88,7 @@ record FixConfiguration(
             keepsOrderId = keys.add(ChangedDefault.FIX_ORDER_ID, Rule.flag(),
                 "whether a plain replacement keeps its OrderID(37), from feature level 8 on");
             unknownChains = keys.add(ChangedDefault.FIX_UNKNOWN_CHAINS, ignoreOrReject,
-                "the answer for an order replaced below level 9, if nothing says whether it began a chain");
+                "the answer for an order that closed below level 9, if nothing says whether it is of a chain");
             sharesLogons = keys.add(ChangedDefault.FIX_SHARED_LOGON, Rule.flag(),
                 "whether one address may use a signed Logon for each kind of session");
         }

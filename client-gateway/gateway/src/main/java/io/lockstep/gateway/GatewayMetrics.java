@@ -1,6 +1,5 @@
 package io.lockstep.gateway;
 
-import io.lockstep.gateway.api.ChainPolicy;
 import io.lockstep.gateway.api.RequestMetrics;
 import io.lockstep.gateway.cluster.ClusterAgent;
 import io.lockstep.gateway.cluster.ClusterConnection;
@@ -131,8 +130,7 @@ final class GatewayMetrics
             UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_ORDER_ID, !settings.keepsOrderId());
             UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_SHARED_LOGON, settings.sharesLogons());
             UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_CONTRADICTIONS, !settings.rejectsContradictions());
-            UnsafeDefaultsMetric.add(
-                scrape, ChangedDefault.FIX_UNKNOWN_CHAINS, ChainPolicy.KNOWN_CHAINS == settings.chainPolicy());
+            UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_UNKNOWN_CHAINS, !settings.rejectsUnknownChains());
         }
         if (hasModel)
         {

@@ -138,8 +138,24 @@ public final class AccountView
     /** Whether this id may be that of a chain whose later orders the model lacks. */
     public boolean mayLackChain(final long orderId)
     {
-        return orders.chains.evicted().mayContain(orderId) ||
-            null != money.missing() && orderId <= money.missing().orderId();
+        return orders.chains.evicted().mayContain(orderId) || isBeforeSnapshot(orderId);
+    }
+
+    /** Whether this id is known to be that of an evicted order which has ended a chain. */
+    public boolean hasEvictedChainEnd(final long orderId)
+    {
+        return orders.chains.evictedEnds().contains(orderId);
+    }
+
+    /** Whether this id may be that of an order which has ended a chain, and which the model lacks. */
+    public boolean mayLackChainEnd(final long orderId)
+    {
+        return orders.chains.evictedEnds().mayContain(orderId) || isBeforeSnapshot(orderId);
+    }
+
+    private boolean isBeforeSnapshot(final long orderId)
+    {
+        return null != money.missing() && orderId <= money.missing().orderId();
     }
 
     /** Returns the order that the given order replaced; null if there is none or it was evicted. */

@@ -73,6 +73,10 @@ public final class ModelReader
                 {
                     state.orders.chains.evicted().image(image);
                 }
+                if (image.hasMore())
+                {
+                    state.orders.chains.evictedEnds().image(image);
+                }
                 hasEnded = true;
                 if (!image.isSince(ModelWriter.SINCE_INTERNAL_MOVEMENTS))
                 {

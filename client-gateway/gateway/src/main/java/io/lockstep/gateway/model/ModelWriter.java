@@ -84,6 +84,7 @@ public final class ModelWriter
             {
                 image.value(model.eventSeq);
                 model.orders.chains.evicted().image(image);
+                model.orders.chains.evictedEnds().image(image);
             }
         }
         return Part.END != last;

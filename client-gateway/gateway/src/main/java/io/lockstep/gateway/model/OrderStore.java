@@ -257,6 +257,7 @@ final class OrderStore implements OrderListener
             if (image.isReading())
             {
                 chains.evicted().onUnknownUpTo(market.closedOrders().highestDroppedId());
+                chains.evictedEnds().onUnknownUpTo(market.closedOrders().highestDroppedId());
             }
 
             return market;

@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import static io.lockstep.gateway.api.HttpFixture.ALICE;
@@ -55,6 +56,7 @@ class ChainFollowerTest
     private static final String CLOSED = "\"reject\":\"ORDER_ALREADY_CLOSED\"";
     private static final String CANCELED = "\"status\":\"CANCELED\"";
     private static final String FILLED = "\"status\":\"FILLED\"";
+    private static final String SELL = "55=BTCUSDT|54=2|60=20260101-00:00:00";
     private static final long PRICE = 5_000_000;
     private static final long QUANTITY = 10_000;
     /** One event can close two orders, so the core may have forgotten an order that was open so many events ago. */
@@ -109,14 +111,79 @@ class ChainFollowerTest
         closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS);
         http.store = http.everything();
         http.cluster.answer = this::report;
+
+        overFix(false, (client) -> client.send("H", "11=c1|37=1", SELL).next("8", "150=I", "39=2", "37=1"));
+    }
+
+    /** Order 3 has ended a chain, and order 100 is of none. Only from level 9 on does the core say so. */
+    @ParameterizedTest
+    @CsvSource({
+        "8, evicted,  reject, j, 8",
+        "8, evicted,  ignore, j, 8",
+        "8, reloaded, ignore, j, 8",
+        "8, released, reject, j, j",
+        "8, snapshot, reject, j, j",
+        "8, released, ignore, 8, 8",
+        "8, snapshot, ignore, 8, 8",
+        "9, snapshot, reject, j, 8",
+        "9, snapshot, ignore, j, 8"})
+    void shouldRejectTheStatusRequestForALastOrderWithoutTheFillsOfItsChain(
+        final int level, final String past, final String setting, final String ofLast, final String ofPlain)
+        throws IOException
+    {
+        launch(false);
+        fillChain(1);
+        closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS + 1);
+        chainRoles.putAll(9 == level ? Map.of(3L, ChainRole.LATER, 100L, ChainRole.NONE) : Map.of());
+        http.cluster.answer = this::report;
+        switch (past)
+        {
+            case "reloaded" -> RestartedModel.reload(http.cluster.model);
+            case "released" -> RestartedModel.reloadWithoutEvictedChains(http.cluster.model);
+            case "snapshot" -> RestartedModel.restart(http.cluster.model, ALICE, 10_000);
+            default -> assertEquals("evicted", past);
+        }
+
+        overFix("reject".equals(setting), (client) ->
+        {
+            client.send("H", "11=replacement-3|37=3", SELL).next(ofLast);
+            client.send("H", "11=c100|37=100", SELL).next(ofPlain);
+        });
+    }
+
+    @Test
+    void shouldRejectAChangeOfAnOrderThatClosedBelowLevel9WithItsStatus() throws IOException
+    {
+        launch(false);
+        fillChain(1);
+        closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS + 1);
+        final Map<String, Long> ids = Map.of("c1", 1L, "replacement-3", 3L, "c100", 100L);
+        http.cluster.answer = (command) -> command instanceof QueryOrder query ?
+            report(new QueryOrder(ALICE, 1, ids.get(query.clientOrderId()), null)) :
+            reject(RejectCode.UNKNOWN_ORDER, 0);
+
+        overFix(false, (client) ->
+        {
+            final String change = SELL + "|40=2|38=1|44=1|11=g";
+            client.send("G", "41=replacement-3|37=1", change).next("9", "39=2", "102=0", "37=1");
+            client.send("G", "41=replacement-3", change).next("9", "39=2", "102=0", "37=NONE");
+            client.send("G", "41=c100", change).next("9", "39=4", "102=0", "37=100");
+            client.send("G", "41=c100|37=99", change).next("9", "39=8", "102=1");
+            // Its own status is CANCELED, but its chain has filled.
+            client.send("G", "41=c1", change).next("9", "39=8", "102=1");
+        });
+    }
+
+    private void overFix(final boolean rejectsUnknownChains, final Consumer<RawFixClient> script) throws IOException
+    {
         final ReportPublisher reports = new ReportPublisher();
         reports.onReady(http.cluster.model, 0);
-        final OrderSessions sessions = new OrderSessions(http.cluster, http.gate, reports, null, false, true);
+        final OrderSessions sessions =
+            new OrderSessions(http.cluster, http.gate, reports, null, false, true, rejectsUnknownChains);
         try (SessionFixture fix = new SessionFixture(directory, http.gate, sessions::create);
             RawFixClient client = new RawFixClient(fix.port(SessionKind.ORDER_ENTRY), FixProfile.PLAIN))
         {
-            client.logOn(new FixKey(http.alice.key(), ALICE, "READ,TRADE", http.alice.secret(), null))
-                .send("H", "11=c1|37=1|55=BTCUSDT|54=2").next("8", "150=I", "39=2", "37=1");
+            script.accept(client.logOn(new FixKey(http.alice.key(), ALICE, "READ,TRADE", http.alice.secret(), null)));
         }
     }
 

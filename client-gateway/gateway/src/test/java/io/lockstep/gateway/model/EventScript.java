@@ -409,7 +409,8 @@ public final class EventScript
     /** Makes the order that is accepted next a later one of a chain. */
     public EventScript chained(final long orderId, final long accountId, final long chainOrderId)
     {
-        final OrderFieldValues fields = new OrderFieldValues().set(OrderField.CHAIN_ORDER_ID, chainOrderId);
+        final OrderFieldValues fields = new OrderFieldValues()
+            .set(OrderField.CHAIN_ORDER_ID, chainOrderId).set(OrderField.CHAIN_FILLED_QUANTITY, 0);
         final OrderOptionsSetEncoder event = new OrderOptionsSetEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .orderId(orderId).accountId(accountId).strategyId(fields.shortFormStrategyId()).instrumentId(market)
             .strategyType(fields.shortFormStrategyType()).pegPriceType(PegPriceType.NONE).pegOffset((short)0);

@@ -13,18 +13,19 @@ import io.lockstep.gateway.fix.FixMessage;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.FixWriter;
+import io.lockstep.gateway.fix.order.EvictedOrderFinder.ClosedOrder;
 import io.lockstep.gateway.fix.order.OrderChangePlanner.RacingFill;
 import io.lockstep.gateway.fix.order.OrderTranslator.Route;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.AccountView;
+import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.order.ChainRole;
-import io.lockstep.sbe.order.OrderField;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -257,7 +258,7 @@ final class OrderMessageHandler
                 }
                 else
                 {
-                    answer(rejects.change(message, withClosedChain(error, found), found.order()));
+                    rejectChange(error, found);
                 }
             }));
     }
@@ -265,8 +266,8 @@ final class OrderMessageHandler
     /** The exchange has compared the ids with a chain's first order, although they may agree on its last. */
     private ApiException withClosedChain(final ApiException error, final Found found)
     {
-        if (RejectCode.UNKNOWN_ORDER != error.reject() || !oldOrder().hasBoth() || found.isAmbiguous() ||
-            OrderChangePlanner.isOpen(found.order()))
+        if (!"F".equals(message.type()) || RejectCode.UNKNOWN_ORDER != error.reject() || !oldOrder().hasBoth() ||
+            found.isAmbiguous() || OrderChangePlanner.isOpen(found.order()))
         {
             return error;
         }
@@ -285,7 +286,32 @@ final class OrderMessageHandler
 
     private void rejectChange(final ApiException error)
     {
-        lookUp(oldOrder(), error, (found) -> answer(rejects.change(message, error, found.order())));
+        lookUp(oldOrder(), error, (found) -> rejectChange(error, found));
+    }
+
+    /** Rejects F or G with the status of its order, which the core may still know after the model has evicted it. */
+    private void rejectChange(final ApiException error, final Found found)
+    {
+        final OrderIdentifier name = oldOrder();
+        final Instrument instrument = shared.port.referenceData().instrument(message.required(SYMBOL));
+        final boolean isUnknownToCore =
+            "F".equals(message.type()) && RejectCode.UNKNOWN_ORDER == error.reject() && !name.hasBoth();
+        if (null != found.order() || !isOfOldOrder(error) || isUnknownToCore || null == instrument)
+        {
+            answer(rejects.change(message, withClosedChain(error, found), found.order()));
+            return;
+        }
+        shared.evictedOrders.findClosed(session.key().accountId(), instrument.instrumentId(), name)
+            .thenAccept((closed) -> queue.guard(() -> rejectChangeOfEvicted(error, closed)));
+    }
+
+    private void rejectChangeOfEvicted(final ApiException error, final ClosedOrder closed)
+    {
+        final OrderInfo order = null == closed ? null : closed.order();
+        final ApiException reason = withClosedChain(error, new Found(order, false));
+        answer(null != closed && closed.mayEndChain() && shared.keepsOrderId() ?
+            rejects.change(message, reason, order, OrderTranslator.orderIdOf(message)) :
+            rejects.change(message, reason, order));
     }
 
     private OrderIdentifier oldOrder()
@@ -380,7 +406,7 @@ final class OrderMessageHandler
             }
             catch (final ApiException error)
             {
-                answer(rejects.change(message, error, old));
+                rejectChange(error, found);
                 return;
             }
             final boolean continuesChain = route.params().has(CancelReplaceResource.CONTINUES_CHAIN);
@@ -470,17 +496,24 @@ final class OrderMessageHandler
         });
     }
 
-    /** The core's report of an evicted order lacks the OrderID and the earlier fills of its chain. */
     private void acceptUnlessPartial(final OrderInfo order, final Consumer<OrderInfo> consumer)
     {
-        if (ChainRole.LATER == OrderReport.chainRoleOf(order) &&
-            !order.extras().fields().has(OrderField.CHAIN_FILLED_QUANTITY))
+        shared.evictedOrders.lacksItsChain(order).whenComplete((isPartial, busy) -> queue.guard(() ->
         {
-            rejectMessage(ApiErrors.tooFarBack("order " + order.orderId() + " is the last of a chain whose fills " +
-                "are no longer kept here, and no store has them"));
-            return;
-        }
-        consumer.accept(order);
+            if (null != busy)
+            {
+                rejectMessage(ApiErrors.busy("the read model is behind"));
+            }
+            else if (isPartial)
+            {
+                rejectMessage(ApiErrors.tooFarBack("order " + order.orderId() + " may be the last of a chain whose " +
+                    "fills are no longer kept here, and no store has them"));
+            }
+            else
+            {
+                consumer.accept(order);
+            }
+        }));
     }
 
     /** @param replaced the order that the request names, or null if no order has that id now. */

@@ -38,6 +38,7 @@ public final class OrderSessions
     /** By account, the cancels on disconnect of all its orders that have yet to succeed. */
     final ConcurrentMap<Long, CompletableFuture<Void>> pendingCancels = new ConcurrentHashMap<>();
     final LevelProbe level;
+    final EvictedOrderFinder evictedOrders;
     /** Whether a plain report names an order by the first id of its chain. */
     private final boolean keepsOrderId;
 
@@ -48,13 +49,15 @@ public final class OrderSessions
         final ReportPublisher publisher,
         final ReportStore store,
         final boolean rejectsContradictions,
-        final boolean keepsOrderId)
+        final boolean keepsOrderId,
+        final boolean rejectsUnknownChains)
     {
         this.store = store;
         this.rejectsContradictions = rejectsContradictions;
         this.keepsOrderId = keepsOrderId;
         this.port = port;
         this.level = new LevelProbe(port);
+        this.evictedOrders = new EvictedOrderFinder(port, rejectsUnknownChains);
         this.gate = gate;
         this.publisher = publisher;
     }

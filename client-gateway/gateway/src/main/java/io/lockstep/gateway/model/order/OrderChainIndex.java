@@ -2,6 +2,8 @@ package io.lockstep.gateway.model.order;
 
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.order.OrderField;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,7 +17,8 @@ public final class OrderChainIndex
     /** Only chains with a replacement. */
     private final KeyedSet<OrderView> latestByChain = new KeyedSet<>(OrderView::chainOrderId);
     private final Map<String, Alias> chainsByAlias = new LinkedHashMap<>();
-    private final EvictedChainSet evictedChains = new EvictedChainSet();
+    private final EvictedIdSet evictedChains = new EvictedIdSet();
+    private final EvictedIdSet evictedEnds = new EvictedIdSet();
     private long lastEvictedEventSeq;
     private long highestOrderId;
 
@@ -47,6 +50,12 @@ public final class OrderChainIndex
     /** @param order may be a copy. */
     public void evict(final OrderView order)
     {
+        // A chain of level 7 has no id, but its orders have its earlier fills.
+        final boolean hasEarlierOrders = order.extras().fields().has(OrderField.CHAIN_FILLED_QUANTITY);
+        if (hasEarlierOrders && CloseReason.REPLACED != order.closeReason())
+        {
+            evictedEnds.add(order.orderId());
+        }
         if (order.chainOrderId() == order.orderId())
         {
             return;
@@ -64,9 +73,16 @@ public final class OrderChainIndex
         return latestByChain.size();
     }
 
-    public EvictedChainSet evicted()
+    /** The ids of the chains of which a replacement has been evicted. */
+    public EvictedIdSet evicted()
     {
         return evictedChains;
+    }
+
+    /** The ids of the evicted orders that have ended a chain. */
+    public EvictedIdSet evictedEnds()
+    {
+        return evictedEnds;
     }
 
     /** Ids rise, so every order up to this one has been placed. */

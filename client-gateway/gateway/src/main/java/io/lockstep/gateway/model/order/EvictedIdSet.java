@@ -5,10 +5,10 @@ import org.agrona.collections.LongArrayQueue;
 import org.agrona.collections.LongHashSet;
 
 /**
- * The ids of the chains of which the model has evicted a replacement. It is exact for the latest chains, and errs
+ * One order id for each chain of which the model has evicted an order. It is exact for the latest chains, and errs
  * towards a chain for older ids. Not thread-safe.
  */
-public final class EvictedChainSet
+public final class EvictedIdSet
 {
     /** The core remembers 262,144 closed orders, and a chain closes at least two. */
     static final int CAPACITY = 131_072;
@@ -17,11 +17,11 @@ public final class EvictedChainSet
     private final LongArrayQueue evictionOrder = new LongArrayQueue();
     private long highestUnknownId;
 
-    void add(final long chainOrderId)
+    void add(final long orderId)
     {
-        if (ids.add(chainOrderId))
+        if (ids.add(orderId))
         {
-            evictionOrder.addLong(chainOrderId);
+            evictionOrder.addLong(orderId);
         }
         if (ids.size() > CAPACITY)
         {
@@ -37,16 +37,16 @@ public final class EvictedChainSet
         highestUnknownId = Math.max(highestUnknownId, orderId);
     }
 
-    /** True only if an evicted order has continued a chain with this id. */
-    public boolean contains(final long chainOrderId)
+    /** True only if the id has been added. */
+    public boolean contains(final long orderId)
     {
-        return ids.contains(chainOrderId);
+        return ids.contains(orderId);
     }
 
-    /** False if no evicted order has continued a chain with this id. */
-    public boolean mayContain(final long chainOrderId)
+    /** False only if the id is known not to belong here. */
+    public boolean mayContain(final long orderId)
     {
-        return chainOrderId <= highestUnknownId || ids.contains(chainOrderId);
+        return orderId <= highestUnknownId || ids.contains(orderId);
     }
 
     /** Saves or loads the set. A load replaces the coarser bound of {@link #onUnknownUpTo}. */

@@ -5,13 +5,13 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class EvictedChainSetTest
+class EvictedIdSetTest
 {
     @Test
     void shouldErrTowardsAChainOnlyBeyondItsCapacity()
     {
-        final EvictedChainSet chains = new EvictedChainSet();
-        for (long i = 1; i <= EvictedChainSet.CAPACITY; i++)
+        final EvictedIdSet chains = new EvictedIdSet();
+        for (long i = 1; i <= EvictedIdSet.CAPACITY; i++)
         {
             chains.add(2 * i);
             chains.add(2 * i);
