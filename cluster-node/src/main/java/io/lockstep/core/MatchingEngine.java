@@ -15,7 +15,6 @@ import io.lockstep.core.ubs.BalanceLeg;
 import io.lockstep.core.ubs.UBSCore;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.order.ChainRole;
-import io.lockstep.sbe.order.OrderField;
 
 /**
  * Matches and closes the orders that {@link OrderCommandHandler} has accepted. Matching follows
@@ -477,8 +476,7 @@ final class MatchingEngine
         {
             return ChainRole.UNKNOWN;
         }
-        final boolean isLater = order.hasExtras() && order.fields().has(OrderField.CHAIN_FILLED_QUANTITY);
-        return isLater ? ChainRole.LATER : ChainRole.NONE;
+        return order.hasExtras() ? ChainRole.of(order.fields()) : ChainRole.NONE;
     }
 
     /** Triggers the stop orders that trades have reached, and activates the pending orders that are due. */

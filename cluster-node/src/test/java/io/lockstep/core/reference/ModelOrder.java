@@ -241,6 +241,19 @@ final class ModelOrder
         return null != options && options.has(OrderField.CHAIN_FILLED_QUANTITY);
     }
 
+    ChainRole roleAtClose()
+    {
+        if (!isOfChain(options))
+        {
+            return ChainRole.NONE;
+        }
+        if (chainFilledQuantity() > cum * instrument.definition.lotSize())
+        {
+            return ChainRole.AFTER_FILLS;
+        }
+        return options.has(OrderField.CHAIN_ORDER_ID) ? ChainRole.LATER : ChainRole.NONE;
+    }
+
     /** What this order and the earlier ones of its chain have filled, as a mantissa. */
     long chainFilledQuantity()
     {

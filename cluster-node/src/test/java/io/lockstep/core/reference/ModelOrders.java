@@ -2,7 +2,6 @@ package io.lockstep.core.reference;
 
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
-import io.lockstep.sbe.order.ChainRole;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -75,7 +74,7 @@ final class ModelOrders
         order.endReason = reason;
         if (limits.featureLevel >= 9)
         {
-            order.chainRole = ModelOrder.isOfChain(order.options) ? ChainRole.LATER : ChainRole.NONE;
+            order.chainRole = order.roleAtClose();
         }
         order.endRules = order.instrument.definition;
         order.isWaiting = false;

@@ -7,10 +7,12 @@ public enum ChainRole
     UNKNOWN,
     /** The order's id is also the id of a chain that has continued. */
     FIRST,
-    /** The order has continued a chain, so its own fills are not those of the chain. */
+    /** The order has continued a chain that had no fill. */
     LATER,
     /** The order is of no chain. */
-    NONE;
+    NONE,
+    /** The order has continued a chain that had fills, so its own are not all of them. */
+    AFTER_FILLS;
 
     private static final ChainRole[] BY_CODE = values();
 
@@ -18,6 +20,16 @@ public enum ChainRole
     public static ChainRole of(final int code)
     {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : UNKNOWN;
+    }
+
+    /** The role of a closed order with these fields, unless a chain has continued it as its first. */
+    public static ChainRole of(final OrderFieldValues fields)
+    {
+        if (fields.get(OrderField.CHAIN_FILLED_QUANTITY) > 0)
+        {
+            return AFTER_FILLS;
+        }
+        return fields.has(OrderField.CHAIN_ORDER_ID) ? LATER : NONE;
     }
 
     public int code()

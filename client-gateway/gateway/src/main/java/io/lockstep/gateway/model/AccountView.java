@@ -141,16 +141,22 @@ public final class AccountView
         return orders.chains.evicted().mayContain(orderId) || isBeforeSnapshot(orderId);
     }
 
-    /** Whether this id is known to be that of an evicted order which has ended a chain. */
-    public boolean hasEvictedChainEnd(final long orderId)
+    /**
+     * Whether this id is known to be that of an evicted order which has ended a chain.
+     *
+     * @param countsUnfilled whether a chain counts although its earlier orders had no fill.
+     */
+    public boolean hasEvictedChainEnd(final long orderId, final boolean countsUnfilled)
     {
-        return orders.chains.evictedEnds().contains(orderId);
+        return orders.chains.evictedEnds(true).contains(orderId) ||
+            countsUnfilled && orders.chains.evictedEnds(false).contains(orderId);
     }
 
-    /** Whether this id may be that of an order which has ended a chain, and which the model lacks. */
-    public boolean mayLackChainEnd(final long orderId)
+    /** As {@link #hasEvictedChainEnd}, but also true if the model cannot tell. */
+    public boolean mayLackChainEnd(final long orderId, final boolean countsUnfilled)
     {
-        return orders.chains.evictedEnds().mayContain(orderId) || isBeforeSnapshot(orderId);
+        return orders.chains.evictedEnds(true).mayContain(orderId) ||
+            countsUnfilled && orders.chains.evictedEnds(false).mayContain(orderId) || isBeforeSnapshot(orderId);
     }
 
     private boolean isBeforeSnapshot(final long orderId)

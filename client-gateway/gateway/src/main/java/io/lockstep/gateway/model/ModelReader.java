@@ -3,6 +3,7 @@ package io.lockstep.gateway.model;
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.file.OrderCodec;
 import io.lockstep.gateway.model.history.HistoryGap;
+import io.lockstep.gateway.model.order.EvictedIdSet;
 
 /** Rebuilds a read model from the parts that {@link ModelWriter} wrote. Not thread-safe. */
 public final class ModelReader
@@ -69,13 +70,12 @@ public final class ModelReader
             default ->
             {
                 state.restoredEventSeq = image.value(0L);
-                if (image.hasMore())
+                for (final EvictedIdSet ids : state.orders.chains.evictedSets())
                 {
-                    state.orders.chains.evicted().image(image);
-                }
-                if (image.hasMore())
-                {
-                    state.orders.chains.evictedEnds().image(image);
+                    if (image.hasMore())
+                    {
+                        ids.image(image);
+                    }
                 }
                 hasEnded = true;
                 if (!image.isSince(ModelWriter.SINCE_INTERNAL_MOVEMENTS))

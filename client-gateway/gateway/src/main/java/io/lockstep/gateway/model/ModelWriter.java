@@ -83,8 +83,7 @@ public final class ModelWriter
             default ->
             {
                 image.value(model.eventSeq);
-                model.orders.chains.evicted().image(image);
-                model.orders.chains.evictedEnds().image(image);
+                model.orders.chains.evictedSets().forEach((ids) -> ids.image(image));
             }
         }
         return Part.END != last;

@@ -256,8 +256,7 @@ final class OrderStore implements OrderListener
             market.imageOfPreventedMatches(image, preventedMatches.pool);
             if (image.isReading())
             {
-                chains.evicted().onUnknownUpTo(market.closedOrders().highestDroppedId());
-                chains.evictedEnds().onUnknownUpTo(market.closedOrders().highestDroppedId());
+                chains.evictedSets().forEach((ids) -> ids.onUnknownUpTo(market.closedOrders().highestDroppedId()));
             }
 
             return market;

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -112,7 +113,7 @@ class ChainFollowerTest
         http.store = http.everything();
         http.cluster.answer = this::report;
 
-        overFix(false, (client) -> client.send("H", "11=c1|37=1", SELL).next("8", "150=I", "39=2", "37=1"));
+        overFix(true, false, (client) -> client.send("H", "11=c1|37=1", SELL).next("8", "150=I", "39=2", "37=1"));
     }
 
     /** Order 3 has ended a chain, and order 100 is of none. Only from level 9 on does the core say so. */
@@ -144,11 +145,28 @@ class ChainFollowerTest
             default -> assertEquals("evicted", past);
         }
 
-        overFix("reject".equals(setting), (client) ->
+        overFix(true, "reject".equals(setting), (client) ->
         {
             client.send("H", "11=replacement-3|37=3", SELL).next(ofLast);
             client.send("H", "11=c100|37=100", SELL).next(ofPlain);
         });
+    }
+
+    /** Without one OrderID for a chain, the core's report of its last order lacks only the earlier fills. */
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN, 0, 8", "UNKNOWN, 1000, j", "LATER, 0, 8", "AFTER_FILLS, 1000, j"})
+    void shouldStateTheStatusOfALastOrderWhoseReportIsWhole(
+        final ChainRole role, final long earlierFills, final String answer) throws IOException
+    {
+        launch(false);
+        place(1);
+        script.chained(2, ALICE, 1, earlierFills).replaced(2, 1, ALICE, Side.SELL, TimeInForce.GTC, PRICE, QUANTITY)
+            .closed(2, ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.USER_REQUEST, 0, 0, 0);
+        closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS);
+        chainRoles.put(2L, role);
+        http.cluster.answer = this::report;
+
+        overFix(false, true, (client) -> client.send("H", "11=replacement-2|37=2", SELL).next(answer));
     }
 
     @Test
@@ -159,27 +177,33 @@ class ChainFollowerTest
         closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS + 1);
         final Map<String, Long> ids = Map.of("c1", 1L, "replacement-3", 3L, "c100", 100L);
         http.cluster.answer = (command) -> command instanceof QueryOrder query ?
-            report(new QueryOrder(ALICE, 1, ids.get(query.clientOrderId()), null)) :
+            report(null == query.clientOrderId() ? query :
+                new QueryOrder(ALICE, 1, ids.get(query.clientOrderId()), null)) :
             reject(RejectCode.UNKNOWN_ORDER, 0);
 
-        overFix(false, (client) ->
+        overFix(true, false, (client) ->
         {
             final String change = SELL + "|40=2|38=1|44=1|11=g";
-            client.send("G", "41=replacement-3|37=1", change).next("9", "39=2", "102=0", "37=1");
+            client.send("G", "41=replacement-3|37=1", change).next("9", "39=2", "102=0", "37=NONE");
+            client.send("G", "41=replacement-3|37=100", change).next("9", "39=4", "37=100");
             client.send("G", "41=replacement-3", change).next("9", "39=2", "102=0", "37=NONE");
             client.send("G", "41=c100", change).next("9", "39=4", "102=0", "37=100");
-            client.send("G", "41=c100|37=99", change).next("9", "39=8", "102=1");
+            client.send("G", "41=c100|37=2", change).next("9", "39=8", "102=1");
             // Its own status is CANCELED, but its chain has filled.
+            final long weight = http.gate.usedWeight(InetAddress.getLoopbackAddress()).count();
             client.send("G", "41=c1", change).next("9", "39=8", "102=1");
+            assertEquals(weight + 1, http.gate.usedWeight(InetAddress.getLoopbackAddress()).count());
         });
     }
 
-    private void overFix(final boolean rejectsUnknownChains, final Consumer<RawFixClient> script) throws IOException
+    private void overFix(
+        final boolean keepsOrderId, final boolean rejectsUnknownChains, final Consumer<RawFixClient> script)
+        throws IOException
     {
         final ReportPublisher reports = new ReportPublisher();
         reports.onReady(http.cluster.model, 0);
         final OrderSessions sessions =
-            new OrderSessions(http.cluster, http.gate, reports, null, false, true, rejectsUnknownChains);
+            new OrderSessions(http.cluster, http.gate, reports, null, false, keepsOrderId, rejectsUnknownChains);
         try (SessionFixture fix = new SessionFixture(directory, http.gate, sessions::create);
             RawFixClient client = new RawFixClient(fix.port(SessionKind.ORDER_ENTRY), FixProfile.PLAIN))
         {
@@ -401,7 +425,7 @@ class ChainFollowerTest
 
     private void continueChain(final long orderId, final long chainOrderId)
     {
-        script.chained(orderId, ALICE, chainOrderId)
+        script.chained(orderId, ALICE, chainOrderId, 0)
             .replaced(orderId, orderId - 1, ALICE, Side.SELL, TimeInForce.GTC, PRICE, QUANTITY);
     }
 

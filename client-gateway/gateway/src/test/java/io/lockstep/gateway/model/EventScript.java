@@ -407,10 +407,10 @@ public final class EventScript
     }
 
     /** Makes the order that is accepted next a later one of a chain. */
-    public EventScript chained(final long orderId, final long accountId, final long chainOrderId)
+    public EventScript chained(final long orderId, final long accountId, final long chainOrderId, final long filled)
     {
         final OrderFieldValues fields = new OrderFieldValues()
-            .set(OrderField.CHAIN_ORDER_ID, chainOrderId).set(OrderField.CHAIN_FILLED_QUANTITY, 0);
+            .set(OrderField.CHAIN_ORDER_ID, chainOrderId).set(OrderField.CHAIN_FILLED_QUANTITY, filled);
         final OrderOptionsSetEncoder event = new OrderOptionsSetEncoder().wrapAndApplyHeader(buffer, OFFSET, header)
             .orderId(orderId).accountId(accountId).strategyId(fields.shortFormStrategyId()).instrumentId(market)
             .strategyType(fields.shortFormStrategyType()).pegPriceType(PegPriceType.NONE).pegOffset((short)0);

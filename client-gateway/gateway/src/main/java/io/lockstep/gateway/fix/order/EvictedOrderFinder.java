@@ -23,72 +23,85 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 final class EvictedOrderFinder
 {
     private final AsyncClusterClient port;
+    private final boolean keepsOrderId;
     private final boolean rejectsUnknownChains;
 
-    /** @param mayEndChain whether its OrderID may be that of an earlier order. Its status is right in any case. */
-    record ClosedOrder(OrderInfo order, boolean mayEndChain)
+    /** @param isOrderIdKnown false if its OrderID may be that of an earlier order. Its status is right in any case. */
+    record ClosedOrder(OrderInfo order, boolean isOrderIdKnown)
     {
     }
 
-    EvictedOrderFinder(final AsyncClusterClient port, final boolean rejectsUnknownChains)
+    EvictedOrderFinder(final AsyncClusterClient port, final boolean keepsOrderId, final boolean rejectsUnknownChains)
     {
         this.port = port;
+        this.keepsOrderId = keepsOrderId;
         this.rejectsUnknownChains = rejectsUnknownChains;
     }
 
-    /** Whether a queried order must not be reported, because it lacks the fills of its chain. Fails if busy. */
-    CompletableFuture<Boolean> lacksItsChain(final OrderInfo order)
+    /** Whether a report of a queried order would lack the OrderID or the fills of its chain. Fails if busy. */
+    CompletableFuture<Boolean> isPartial(final OrderInfo order)
     {
-        final boolean isWhole = !(order instanceof OrderReport) || OrderChangePlanner.isOpen(order) ||
-            OrderReport.hasTerms(order) || order.extras().fields().has(OrderField.CHAIN_FILLED_QUANTITY);
-        return isWhole ? completedFuture(false) : endsChain(order, rejectsUnknownChains);
+        return isPartial(order, rejectsUnknownChains);
     }
 
     /** Completes with null unless the core has a closed order with these ids, and its status is that of its chain. */
     CompletableFuture<ClosedOrder> findClosed(final long accountId, final int instrumentId, final OrderIdentifier name)
     {
-        // The OrderID may be that of the chain's first order, so only the client order id leads to its last.
-        final QueryOrder query = new QueryOrder(accountId, instrumentId, OrderInfo.NONE, name.clientOrderId());
+        final QueryOrder byClientId = new QueryOrder(accountId, instrumentId, OrderInfo.NONE, name.clientOrderId());
+        if (!name.hasBoth())
+        {
+            return findClosed(byClientId);
+        }
+        // The OrderID may be that of a chain's first order. Then only the client order id leads to its last.
+        return findClosed(new QueryOrder(accountId, instrumentId, name.orderId(), null)).thenCompose((byId) ->
+            null != byId ? completedFuture(byId) :
+            findClosed(byClientId).thenApply((last) -> null == last || last.isOrderIdKnown() ? null : last));
+    }
 
-        return port.submit(new Caller(Caller.Lane.QUERY, accountId), query, null, Long.MAX_VALUE, Runnable::run)
-            .thenCompose((outcome) -> !hasFinalStatus(outcome.order()) ? completedFuture(null) :
-                endsChain(outcome.order(), true).thenApply((mayEnd) -> ifNamed(outcome.order(), mayEnd, name)))
+    private CompletableFuture<ClosedOrder> findClosed(final QueryOrder query)
+    {
+        return port.submit(new Caller(Caller.Lane.QUERY, query.accountId()), query, null, Long.MAX_VALUE, Runnable::run)
+            .thenCompose((outcome) -> ifFinal(outcome.order()))
             .exceptionally((error) -> null);
     }
 
-    private static boolean hasFinalStatus(final OrderInfo order)
+    private CompletableFuture<ClosedOrder> ifFinal(final OrderInfo order)
     {
-        return null != order && !OrderChangePlanner.isOpen(order) &&
-            (CloseReason.REPLACED != order.closeReason() || ChainRole.NONE == OrderReport.chainRoleOf(order));
-    }
-
-    private static ClosedOrder ifNamed(final OrderInfo order, final boolean mayEndChain, final OrderIdentifier name)
-    {
-        final boolean isNamed =
-            !name.hasBoth() || name.orderId() == order.orderId() || mayEndChain && name.orderId() < order.orderId();
-        return isNamed ? new ClosedOrder(order, mayEndChain) : null;
+        if (null == order || OrderChangePlanner.isOpen(order) ||
+            CloseReason.REPLACED == order.closeReason() && ChainRole.NONE != OrderReport.chainRoleOf(order))
+        {
+            return completedFuture(null);
+        }
+        return !keepsOrderId ? completedFuture(new ClosedOrder(order, true)) :
+            isPartial(order, true).thenApply((isPartial) -> new ClosedOrder(order, !isPartial));
     }
 
     /** @param ifUnknown the answer if neither the core nor the model can tell. */
-    private CompletableFuture<Boolean> endsChain(final OrderInfo order, final boolean ifUnknown)
+    private CompletableFuture<Boolean> isPartial(final OrderInfo order, final boolean ifUnknown)
     {
-        final ChainRole role = OrderReport.chainRoleOf(order);
-        if (ChainRole.UNKNOWN != role)
+        if (!(order instanceof OrderReport report) || OrderChangePlanner.isOpen(order) || OrderReport.hasTerms(order) ||
+            order.extras().fields().has(OrderField.CHAIN_FILLED_QUANTITY))
         {
-            return completedFuture(ChainRole.LATER == role);
+            return completedFuture(false);
+        }
+        if (ChainRole.UNKNOWN != report.chainRole())
+        {
+            return completedFuture(
+                ChainRole.AFTER_FILLS == report.chainRole() || ChainRole.LATER == report.chainRole() && keepsOrderId);
         }
         return port.peek(
             new Caller(Caller.Lane.QUERY, order.accountId()),
-            (model) ->
-            {
-                final AccountView account = model.account(order.accountId());
-                return null != account && (account.hasEvictedChainEnd(order.orderId()) ||
-                    ifUnknown && account.mayLackChainEnd(order.orderId()));
-            },
+            (model) -> isPartial(model.account(order.accountId()), order.orderId(), ifUnknown),
             () ->
             {
                 throw ApiErrors.busy("the read model is behind");
             },
             Runnable::run);
+    }
+
+    private boolean isPartial(final AccountView account, final long orderId, final boolean ifUnknown)
+    {
+        return null != account && (account.hasEvictedChainEnd(orderId, keepsOrderId) ||
+            ifUnknown && account.mayLackChainEnd(orderId, keepsOrderId));
     }
 }

@@ -296,7 +296,8 @@ final class OrderMessageHandler
         final Instrument instrument = shared.port.referenceData().instrument(message.required(SYMBOL));
         final boolean isUnknownToCore =
             "F".equals(message.type()) && RejectCode.UNKNOWN_ORDER == error.reject() && !name.hasBoth();
-        if (null != found.order() || !isOfOldOrder(error) || isUnknownToCore || null == instrument)
+        if (null != found.order() || !isOfOldOrder(error) || isUnknownToCore || null == instrument ||
+            !tryChargeQuery())
         {
             answer(rejects.change(message, withClosedChain(error, found), found.order()));
             return;
@@ -309,9 +310,24 @@ final class OrderMessageHandler
     {
         final OrderInfo order = null == closed ? null : closed.order();
         final ApiException reason = withClosedChain(error, new Found(order, false));
-        answer(null != closed && closed.mayEndChain() && shared.keepsOrderId() ?
-            rejects.change(message, reason, order, OrderTranslator.orderIdOf(message)) :
-            rejects.change(message, reason, order));
+        answer(rejects.change(message, reason, order, null != closed && closed.isOrderIdKnown()));
+    }
+
+    /** F has paid for its command, but a G for an unknown order has sent none. */
+    private boolean tryChargeQuery()
+    {
+        try
+        {
+            if ("G".equals(message.type()))
+            {
+                shared.gate.charge(session.address(), 1);
+            }
+            return true;
+        }
+        catch (final ApiException overLimit)
+        {
+            return false;
+        }
     }
 
     private OrderIdentifier oldOrder()
@@ -498,7 +514,7 @@ final class OrderMessageHandler
 
     private void acceptUnlessPartial(final OrderInfo order, final Consumer<OrderInfo> consumer)
     {
-        shared.evictedOrders.lacksItsChain(order).whenComplete((isPartial, busy) -> queue.guard(() ->
+        shared.evictedOrders.isPartial(order).whenComplete((isPartial, busy) -> queue.guard(() ->
         {
             if (null != busy)
             {
@@ -507,7 +523,7 @@ final class OrderMessageHandler
             else if (isPartial)
             {
                 rejectMessage(ApiErrors.tooFarBack("order " + order.orderId() + " may be the last of a chain whose " +
-                    "fills are no longer kept here, and no store has them"));
+                    "earlier orders are no longer kept here, and no store has them"));
             }
             else
             {

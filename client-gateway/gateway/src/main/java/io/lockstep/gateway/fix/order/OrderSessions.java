@@ -57,7 +57,7 @@ public final class OrderSessions
         this.keepsOrderId = keepsOrderId;
         this.port = port;
         this.level = new LevelProbe(port);
-        this.evictedOrders = new EvictedOrderFinder(port, rejectsUnknownChains);
+        this.evictedOrders = new EvictedOrderFinder(port, keepsOrderId, rejectsUnknownChains);
         this.gate = gate;
         this.publisher = publisher;
     }

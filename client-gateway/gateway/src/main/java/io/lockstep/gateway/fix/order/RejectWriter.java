@@ -132,15 +132,15 @@ final class RejectWriter
     /** For the plain profile. The order is null if there is none. */
     FixWriter change(final FixMessage request, final ApiException error, final OrderInfo order)
     {
-        return change(request, error, order, null == order ? null : Long.toString(reports.orderIdOf(order)));
+        return change(request, error, order, null != order);
     }
 
-    /** @param orderId null if it is unknown. */
-    FixWriter change(final FixMessage request, final ApiException error, final OrderInfo order, final String orderId)
+    FixWriter change(
+        final FixMessage request, final ApiException error, final OrderInfo order, final boolean isOrderIdKnown)
     {
         final char status = null == order ? '8' : reports.statusOf(order);
         final FixWriter message = replyTo(request, "9")
-            .add(ORDER_ID, null == orderId ? ReportWriter.NO_ORDER_ID : orderId)
+            .add(ORDER_ID, isOrderIdKnown ? Long.toString(reports.orderIdOf(order)) : ReportWriter.NO_ORDER_ID)
             .add(ORD_STATUS, status)
             .add(CXL_REJ_RESPONSE_TO, "F".equals(request.type()) ? '1' : '2')
             .add(CXL_REJ_REASON, null == order ? 1 : ReportWriter.isClosed(status) ? 0 :

@@ -3,9 +3,10 @@ package io.lockstep.gateway.model.order;
 import io.lockstep.projection.KeyedSet;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.ChainRole;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Leads from the earlier ids of an order to the latest order of its chain. Not thread-safe. */
@@ -18,7 +19,8 @@ public final class OrderChainIndex
     private final KeyedSet<OrderView> latestByChain = new KeyedSet<>(OrderView::chainOrderId);
     private final Map<String, Alias> chainsByAlias = new LinkedHashMap<>();
     private final EvictedIdSet evictedChains = new EvictedIdSet();
-    private final EvictedIdSet evictedEnds = new EvictedIdSet();
+    private final EvictedIdSet evictedEndsAfterFills = new EvictedIdSet();
+    private final EvictedIdSet otherEvictedEnds = new EvictedIdSet();
     private long lastEvictedEventSeq;
     private long highestOrderId;
 
@@ -50,11 +52,10 @@ public final class OrderChainIndex
     /** @param order may be a copy. */
     public void evict(final OrderView order)
     {
-        // A chain of level 7 has no id, but its orders have its earlier fills.
-        final boolean hasEarlierOrders = order.extras().fields().has(OrderField.CHAIN_FILLED_QUANTITY);
-        if (hasEarlierOrders && CloseReason.REPLACED != order.closeReason())
+        final ChainRole role = ChainRole.of(order.extras().fields());
+        if (ChainRole.NONE != role && CloseReason.REPLACED != order.closeReason())
         {
-            evictedEnds.add(order.orderId());
+            evictedEnds(ChainRole.AFTER_FILLS == role).add(order.orderId());
         }
         if (order.chainOrderId() == order.orderId())
         {
@@ -79,10 +80,16 @@ public final class OrderChainIndex
         return evictedChains;
     }
 
-    /** The ids of the evicted orders that have ended a chain. */
-    public EvictedIdSet evictedEnds()
+    /** The ids of the evicted orders that have ended a chain, whose earlier orders had fills or had none. */
+    public EvictedIdSet evictedEnds(final boolean isAfterFills)
     {
-        return evictedEnds;
+        return isAfterFills ? evictedEndsAfterFills : otherEvictedEnds;
+    }
+
+    /** In the order of the saved model. */
+    public List<EvictedIdSet> evictedSets()
+    {
+        return List.of(evictedChains, evictedEndsAfterFills, otherEvictedEnds);
     }
 
     /** Ids rise, so every order up to this one has been placed. */

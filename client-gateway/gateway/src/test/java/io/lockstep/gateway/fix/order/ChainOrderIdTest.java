@@ -164,11 +164,12 @@ class ChainOrderIdTest
             for (final String change : List.of("F", "G"))
             {
                 final String fields = BUY + "|11=h" + ("G".equals(change) ? "|40=2|38=9|44=1" : "");
-                client.send(change, "41=oldc|37=" + chainId, fields).next("9", "39=2", "102=0", "37=" + chainId);
+                client.send(change, "41=oldc|37=" + chainId, fields).next("9", "39=2", "102=0", "37=NONE");
                 client.send(change, "41=oldc", fields).next("9", "39=2", "102=0", "37=NONE");
-                client.send(change, "41=r", fields).next("9", "39=2", "102=0", "37=" + reducedId);
+                client.send(change, "41=s|37=" + reducedId, fields).next("9", "39=2", "102=0", "37=" + reducedId);
                 client.send(change, "41=p", fields).next("9", "39=4", "102=0", "37=" + plainId);
                 client.send(change, "41=p|37=" + chainId, fields).next("9", "39=8", "102=1");
+                client.send(change, "41=oldc|37=" + plainId, fields).next("9", "39=4", "37=" + plainId);
                 client.send(change, "41=never", fields).next("9", "39=8", "102=1");
             }
             client.send("H", "11=r|37=" + reducedId, BUY).next("8", "150=I", "39=2", "38=3.000000", "14=3.000000");
