@@ -37,6 +37,8 @@ final class BridgeMetrics
         "Latency from a command until its event is received or stored. Needs synchronised clocks.", "stage");
     private static final Metric SILENCE = LIST.gauge(
         "lockstep_bridge_silence_seconds", "Time since the last event was received. An idle exchange emits no events.");
+    private static final Metric JOURNAL_BYTES = LIST.gauge("lockstep_bridge_journal_bytes",
+        "Size of the journal on disk. 0 while it is empty, or in memory because the disk is full.");
     private static final Metric OPERATIONS = LIST.counter("lockstep_bridge_operations_total",
         "Records of balance.operations that were answered, by result.", "result");
     private static final Metric OPERATIONS_WAITING = LIST.gauge("lockstep_bridge_operations_waiting",
@@ -102,6 +104,7 @@ final class BridgeMetrics
             .add(EVENT_SEQ, tail.journaledEventSeq(), "journal")
             .add(EVENT_SEQ, acks.ackedEventSeq(), "acknowledged")
             .add(STATE, tail.isHalted() || !tail.isAlive() ? HALTED : WORKS, "tail")
+            .add(JOURNAL_BYTES, tail.journalBytes())
             .add(AGES, tail.eventAges(), "received");
         if (0 != tail.receivedMs())
         {

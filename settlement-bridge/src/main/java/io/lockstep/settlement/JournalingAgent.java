@@ -19,6 +19,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,7 +37,9 @@ final class JournalingAgent extends StoppableLoop
     private static final Logger LOG = LoggerFactory.getLogger(JournalingAgent.class);
     private static final int FRAGMENT_LIMIT = 256;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PURGE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long PURGE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Without a new event, the nodes get this long to reject the journal, which is then set aside whole. */
+    private static final long UNCONFIRMED_PURGE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long WAIT_FOR_SINKS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long WAIT_FOR_SINKS_STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -70,7 +73,7 @@ final class JournalingAgent extends StoppableLoop
     private volatile String error = "";
     private volatile boolean halted;
 
-    /** @param sinks the status of each sink. The journal keeps all events after the lowest sink position. */
+    /** @param sinks the status of each sink. Within its limit, the journal keeps the events that one lacks. */
     JournalingAgent(final EventSource source, final EventJournal journal, final List<SinkStatus> sinks)
     {
         super("tail");
@@ -110,6 +113,11 @@ final class JournalingAgent extends StoppableLoop
     long journaledEventSeq()
     {
         return journal.lastEventSeq();
+    }
+
+    long journalBytes()
+    {
+        return journal.diskBytes();
     }
 
     long receivedMs()
@@ -156,9 +164,10 @@ final class JournalingAgent extends StoppableLoop
             {
                 onHalted(ex);
             }
-            catch (final JournalDamagedException ex)
+            catch (final JournalDamagedException | InternalError ex)
             {
-                journalDamaged(ex.getMessage());
+                // The JVM may report the SIGBUS of a full disk only after the append has returned.
+                journalDamaged(String.valueOf(ex.getMessage()));
             }
             catch (final Exception ex)
             {
@@ -200,7 +209,7 @@ final class JournalingAgent extends StoppableLoop
         return lowestOfSinks();
     }
 
-    /** Waits for the sinks to open and report their positions. On timeout the tail starts at event 1 instead. */
+    /** Waits for the sinks to open and report their positions. On timeout the others read from the nodes later. */
     private SinkPosition lowestOfSinks()
     {
         final long deadlineNs = System.nanoTime() + WAIT_FOR_SINKS_NS;
@@ -209,8 +218,14 @@ final class JournalingAgent extends StoppableLoop
         {
             pause(WAIT_FOR_SINKS_STEP_NS);
         }
-        final SinkPosition lowest = lowest(sinks);
+        final SinkPosition lowest = lowestKnown();
         return null == lowest ? SinkPosition.EMPTY : lowest;
+    }
+
+    /** A store that is down must not send the tail back to event 1, which the nodes may have deleted. */
+    private SinkPosition lowestKnown()
+    {
+        return lowest(sinks.stream().filter((sink) -> null != sink.position()).toList());
     }
 
     /** Returns the lowest acknowledged position, or null if a position is unknown or the chains differ. */
@@ -255,7 +270,8 @@ final class JournalingAgent extends StoppableLoop
             from.eventSeq(), from.checkpoint().position(), start);
         chainId = from.chainId();
         position = from;
-        long purgeNs = System.nanoTime() + PURGE_INTERVAL_NS;
+        final long startNs = System.nanoTime();
+        long purgeNs = startNs;
         try (EventSource.Tail tail = source.open(from.chainId(), from.checkpoint(), handler))
         {
             while (!isStopped() && null == damage.get() && !isSinkLeftBehind(from))
@@ -267,7 +283,8 @@ final class JournalingAgent extends StoppableLoop
                 }
                 idleStrategy.idle(workCount);
                 node = tail.currentNode();
-                if (System.nanoTime() - purgeNs > 0)
+                if (System.nanoTime() - purgeNs > 0 &&
+                    (position != from || System.nanoTime() - startNs > UNCONFIRMED_PURGE_NS))
                 {
                     purgeNs = System.nanoTime() + PURGE_INTERVAL_NS;
                     purge();
@@ -282,7 +299,7 @@ final class JournalingAgent extends StoppableLoop
      */
     private boolean isSinkLeftBehind(final SinkPosition from)
     {
-        final SinkPosition lowest = 0 == journal.lastEventSeq() ? lowest(sinks) : null;
+        final SinkPosition lowest = 0 == journal.lastEventSeq() ? lowestKnown() : null;
         return null != lowest && lowest.eventSeq() < from.eventSeq();
     }
 
@@ -293,6 +310,7 @@ final class JournalingAgent extends StoppableLoop
         {
             journal.purge(lowest.eventSeq());
         }
+        journal.evict();
     }
 
     private void onHalted(final TailHaltedException ex)
@@ -304,8 +322,9 @@ final class JournalingAgent extends StoppableLoop
         }
         if (Start.JOURNAL == start && journal.lastEventSeq() > 0)
         {
-            LOG.warn("journal set aside in {} for lockstep loss record, because the nodes do not continue it: {}",
-                journal.setAside(), error);
+            final Path folder = journal.setAside();
+            LOG.warn("journal {}, because the nodes do not continue it: {}",
+                null == folder ? "in memory discarded" : "set aside in " + folder + " for lockstep loss record", error);
         }
         else if (Start.SINKS == start)
         {

@@ -75,7 +75,7 @@ public final class SettlementBridge implements AutoCloseable
             configuration.aeronDir(), configuration.udp(), configuration.journalDir(),
             receiveIntervalNs(configuration));
         CodecDirSelector.prepareBridge(configuration);
-        journal = EventJournal.open(configuration.journalDir());
+        journal = EventJournal.open(configuration.journalDir(), configuration.journalMaxBytes());
         final List<SinkStatus> statuses =
             Stream.generate(SinkStatus::new).limit(1L + configuration.cqlRanges()).toList();
         final LeaderView leader = new LeaderView();

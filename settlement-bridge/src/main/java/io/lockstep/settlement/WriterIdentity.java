@@ -1,5 +1,8 @@
 package io.lockstep.settlement;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -19,6 +22,7 @@ import java.util.UUID;
  */
 final class WriterIdentity implements AutoCloseable
 {
+    private static final Logger LOG = LoggerFactory.getLogger(WriterIdentity.class);
     private static final int MAX_LENGTH = 200;
 
     private final FileChannel channel;
@@ -33,7 +37,7 @@ final class WriterIdentity implements AutoCloseable
     /**
      * Creates the directory if necessary, and locks the identity until it is closed.
      *
-     * @throws IOException when another process holds the lock, or the file cannot be written.
+     * @throws IOException when another process holds the lock, or the file cannot be opened.
      */
     static WriterIdentity open(final Path directory) throws IOException
     {
@@ -80,9 +84,16 @@ final class WriterIdentity implements AutoCloseable
             return stored;
         }
         final String created = host() + "/" + UUID.randomUUID();
-        channel.truncate(0);
-        channel.write(ByteBuffer.wrap((created + "\n").getBytes(StandardCharsets.UTF_8)), 0);
-        channel.force(true);
+        try
+        {
+            channel.truncate(0);
+            channel.write(ByteBuffer.wrap((created + "\n").getBytes(StandardCharsets.UTF_8)), 0);
+            channel.force(true);
+        }
+        catch (final IOException ex)
+        {
+            LOG.warn("cannot store the bridge's name, so a restart will wait for its leases: {}", ex.toString());
+        }
         return created;
     }
 

@@ -6,9 +6,10 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.utils.BufferSupplier;
 import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Runs the bridge's main class in a child process. Its peers are test sockets that never respond. */
 @Tag("system")
@@ -88,15 +90,24 @@ final class BridgeSurvivalTest
         }
     }
 
-    @Test
-    void shouldReadEveryCodecWithANoexecTemporaryFolderAndExitWhenAThreadDies() throws Exception
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReadEveryCodecWithANoexecTemporaryFolderAndExitWhenAThreadDies(final boolean isDiskFull) throws Exception
     {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
         try (DatagramSocket node = new DatagramSocket(0, loopback);
             ServerSocket store = new ServerSocket(0, 50, loopback))
         {
             final Path log = directory.resolve("log.txt");
-            final Process bridge = new ProcessBuilder(command(configuration(node.getLocalPort(), store.getLocalPort())))
+            final List<String> command = command(configuration(node.getLocalPort(), store.getLocalPort()));
+            if (isDiskFull)
+            {
+                final List<String> full = onTmpfs(Files.createDirectory(directory.resolve("journal")), "size=4k",
+                    "echo full > \"$0/other\" && ");
+                assumeTrue(succeeds(full), "no mount allowed");
+                command.addAll(0, full);
+            }
+            final Process bridge = new ProcessBuilder(command)
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
             final boolean hasExited = bridge.waitFor(60, TimeUnit.SECONDS);
             bridge.destroyForcibly().waitFor();
@@ -131,22 +142,34 @@ final class BridgeSurvivalTest
     private List<String> command(final Path configuration) throws Exception
     {
         final Path temporary = Files.createDirectory(directory.resolve("tmp"));
-        final List<String> noexec = List.of("unshare", "--map-root-user", "--mount", "sh", "-c",
-            "mount -t tmpfs -o noexec tmpfs \"$0\" && exec \"$@\"", temporary.toString());
+        final List<String> noexec = onTmpfs(temporary, "noexec", "");
         final boolean canMount = succeeds(noexec);
         System.out.println(canMount ? "the temporary folder is noexec" : "no mount allowed: it is unusable instead");
         final List<String> command = new ArrayList<>(canMount ? noexec : List.of());
-        command.addAll(List.of(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1",
-            "-Xmx256m", "-Djava.io.tmpdir=" + (canMount ? temporary : configuration)));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter((argument) -> argument.startsWith("--add-") || argument.startsWith("-Dchronicle"))
-            .forEach(command::add);
-        command.addAll(
-            List.of("-cp", System.getProperty("java.class.path"), Child.class.getName(), configuration.toString()));
+        command.addAll(java("-Djava.io.tmpdir=" + (canMount ? temporary : configuration), Child.class.getName(),
+            configuration.toString()));
         return command;
     }
 
-    private static boolean succeeds(final List<String> wrapper) throws InterruptedException
+    /** Returns the words before a command that sees a tmpfs of its own in the folder. */
+    static List<String> onTmpfs(final Path folder, final String options, final String before)
+    {
+        return List.of("unshare", "--map-root-user", "--mount", "sh", "-c",
+            "mount -t tmpfs -o " + options + " tmpfs \"$0\" && " + before + "exec \"$@\"", folder.toString());
+    }
+
+    static List<String> java(final String... arguments)
+    {
+        final List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(),
+            "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", System.getProperty("java.class.path")));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter((argument) -> argument.startsWith("--add-") || argument.startsWith("-Dchronicle"))
+            .forEach(command::add);
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    static boolean succeeds(final List<String> wrapper) throws InterruptedException
     {
         final List<String> command = new ArrayList<>(wrapper);
         command.add("true");

@@ -4,158 +4,115 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.idle.Sleeper;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.EventChain;
-import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.util.UncheckedIo;
-import net.openhft.chronicle.bytes.Bytes;
-import net.openhft.chronicle.core.time.SystemTimeProvider;
-import net.openhft.chronicle.core.time.TimeProvider;
-import net.openhft.chronicle.queue.ExcerptAppender;
-import net.openhft.chronicle.queue.ExcerptTailer;
-import net.openhft.chronicle.queue.RollCycle;
-import net.openhft.chronicle.queue.RollCycles;
-import net.openhft.chronicle.queue.TailerDirection;
-import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
-import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
-import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.EpochClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.ParseException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.zip.CRC32C;
 
 /**
- * The local event journal, a Chronicle Queue. No other class depends on Chronicle.
+ * The local event journal.
  * <p>
- * Each event is one excerpt:
- * <pre>
- * | eventSeq 8 | endPosition 8 | chainId 8 | length 4 | CRC32C 4 | event bytes |
- * </pre>
- * Chronicle has no checksums, and a page lost in a power failure hides all later excerpts. So every read checks the
+ * Chronicle has no checksums, and a page lost in a power failure hides all later excerpts. So every read checks a
  * CRC, and the last valid excerpt is the checkpoint. On any corruption the whole journal is discarded: a new generation
  * directory is started, and readers switch to it. The old one stays on disk until the nodes have
  * delivered its last event again, because they may have lost it.
+ * <p>
+ * The journal is bounded: it evicts its oldest events, even under a reader. While the disk has no room at all, it keeps
+ * the latest events in memory. Nothing is evicted before the nodes have continued the journal, because until then it
+ * may be the only copy of events that a restore has lost.
  * <p>
  * One thread appends, discards and purges. Each reader belongs to one thread.
  */
 public final class EventJournal implements AutoCloseable
 {
     private static final Logger LOG = LoggerFactory.getLogger(EventJournal.class);
-    private static final int HEADER_LENGTH = 32;
-    private static final int POSITION_OFFSET = 8;
-    private static final int CHAIN_ID_OFFSET = 16;
-    private static final int LENGTH_OFFSET = 24;
-    private static final int CRC_OFFSET = 28;
-    private static final int BLOCK_LENGTH = 16 * 1024 * 1024;
     /** Number of trailing excerpts that are verified when the journal is opened. */
     private static final int CHECKED_ON_OPEN = 65_536;
+    private static final long DISK_RETRY_MS = 10_000;
     /** Marks a generation that the nodes do not continue. It may be the only copy of events that a restore lost. */
     private static final String SET_ASIDE = "set-aside";
     /** Marks a generation whose events a record lists as lost, so that it is of no further use. */
     private static final String RELEASED = "released";
 
     private final Path directory;
-    private final RollCycle rollCycle;
-    private final TimeProvider clock;
-    private final UnsafeBuffer excerpt = new UnsafeBuffer(new byte[HEADER_LENGTH + EventStream.MAX_EVENT_LENGTH]);
-    private final CRC32C crc = new CRC32C();
+    private final JournalLimit limit;
+    private final EpochClock clock;
     private final List<Sleeper> sleepers = new CopyOnWriteArrayList<>();
     /** The last event of each discarded generation that is still on disk, by its folder. */
     private final Map<Path, Checkpoint> discardedEnds = new HashMap<>();
-    private final Map<Path, Content> discardedContents = new HashMap<>();
-    private SingleChronicleQueue queue;
-    private ExcerptAppender appender;
-    private boolean readBackDue;
-    private volatile Content content;
-    private volatile long firstEventSeq;
+    private final Map<Path, DiskGeneration> discardedContents = new HashMap<>();
+    /** The marks that the disk had no room for, by their folder. An unmarked generation survives only as the newest. */
+    private final Map<Path, String> unwrittenMarks = new HashMap<>();
+    private long generation;
+    private long diskRetryMs;
+    private boolean isReadBackDue = true;
+    private boolean isContinued;
+    private volatile boolean isClosed;
+    private volatile Generation content;
     private volatile long lastEventSeq;
     private volatile long lastChainId;
     private Checkpoint last = Checkpoint.START;
 
-    /** One generation of the queue. It is reference-counted, so that its files are never deleted under a reader. */
-    private static final class Content
-    {
-        private final long generation;
-        private final Path folder;
-        private final SingleChronicleQueue queue;
-        private final AtomicInteger holders = new AtomicInteger(1);
-        private volatile boolean discarded;
-
-        private Content(final long generation, final Path folder, final SingleChronicleQueueBuilder builder)
-        {
-            this.generation = generation;
-            this.folder = folder;
-            this.queue = builder.path(folder).build();
-        }
-
-        private void release()
-        {
-            if (0 == holders.decrementAndGet())
-            {
-                queue.close();
-                if (discarded)
-                {
-                    IoUtil.delete(folder.toFile(), true);
-                }
-            }
-        }
-    }
-
-    private EventJournal(final Path directory, final RollCycle rollCycle, final TimeProvider clock)
+    private EventJournal(final Path directory, final JournalLimit limit, final EpochClock clock)
     {
         this.directory = directory;
-        this.rollCycle = rollCycle;
+        this.limit = limit;
         this.clock = clock;
     }
 
-    /** Opens or creates the journal. A corrupt journal is set aside. */
+    /** Opens or creates a journal that only the free space bounds. */
     public static EventJournal open(final Path directory)
     {
-        return open(directory, RollCycles.TEN_MINUTELY, SystemTimeProvider.INSTANCE);
+        return open(directory, Long.MAX_VALUE);
     }
 
-    static EventJournal open(final Path directory, final RollCycle rollCycle, final TimeProvider clock)
+    /** Opens or creates the journal. A corrupt journal is set aside. */
+    public static EventJournal open(final Path directory, final long maxBytes)
     {
-        final EventJournal journal = new EventJournal(directory, rollCycle, clock);
-        try
+        UncheckedIo.run(() -> Files.createDirectories(directory));
+        return open(directory, JournalLimit.of(directory, maxBytes), System::currentTimeMillis);
+    }
+
+    static EventJournal open(final Path directory, final JournalLimit limit, final EpochClock clock)
+    {
+        final EventJournal journal = new EventJournal(directory, limit, clock);
+        final Path folder = journal.generationDirectory(journal.newestGeneration());
+        if (!DiskGeneration.hasFiles(folder))
         {
-            Files.createDirectories(directory);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        final long generation = journal.newestGeneration();
-        final Path folder = journal.generationDirectory(generation);
-        final boolean isRetired = Files.exists(folder.resolve(SET_ASIDE)) || Files.exists(folder.resolve(RELEASED));
-        try
-        {
-            journal.openGeneration(isRetired ? generation + 1 : generation);
-            journal.recover();
-        }
-        catch (final RuntimeException ex)
-        {
-            final Path damaged = journal.generationDirectory(journal.newestGeneration());
-            LOG.warn("journal set aside in {} for lockstep loss record, because it is damaged: {}",
-                damaged, ex.getMessage());
-            DurableFiles.write(damaged.resolve(SET_ASIDE), "");
+            IoUtil.delete(folder.toFile(), true);
             journal.beginGeneration();
+        }
+        else if (Files.exists(folder.resolve(SET_ASIDE)) || Files.exists(folder.resolve(RELEASED)))
+        {
+            journal.beginGeneration();
+        }
+        else
+        {
+            try
+            {
+                journal.recover(folder);
+            }
+            catch (final RuntimeException | InternalError ex)
+            {
+                LOG.warn("journal set aside in {} for lockstep loss record, because it is damaged: {}",
+                    folder, ex.getMessage());
+                journal.mark(folder, "");
+                journal.beginGeneration();
+            }
         }
         journal.deleteOtherGenerations();
         return journal;
@@ -171,9 +128,8 @@ public final class EventJournal implements AutoCloseable
     /** Opens one of the {@link #generations} without changing it. Only {@link #reader} and {@link #close} work. */
     public static EventJournal inspect(final Path folder)
     {
-        final EventJournal journal = new EventJournal(folder, RollCycles.TEN_MINUTELY, SystemTimeProvider.INSTANCE);
-        journal.content = new Content(0, folder, journal.builder().readOnly(true));
-        journal.queue = journal.content.queue;
+        final EventJournal journal = new EventJournal(folder, null, System::currentTimeMillis);
+        journal.content = new DiskGeneration(folder, null, journal.clock);
         return journal;
     }
 
@@ -204,7 +160,13 @@ public final class EventJournal implements AutoCloseable
     /** Returns 0 if the journal is empty. */
     public long firstEventSeq()
     {
-        return firstEventSeq;
+        return content.firstEventSeq();
+    }
+
+    /** Returns the disk space of the current generation. */
+    public long diskBytes()
+    {
+        return content.diskBytes();
     }
 
     /**
@@ -228,31 +190,76 @@ public final class EventJournal implements AutoCloseable
             throw new JournalDamagedException("event " + eventSeq + " of chain " + Long.toUnsignedString(chainId) +
                 " does not follow " + lastEventSeq + " of " + Long.toUnsignedString(lastChainId));
         }
-        excerpt.putLong(0, eventSeq, ByteOrder.LITTLE_ENDIAN);
-        excerpt.putLong(POSITION_OFFSET, endPosition, ByteOrder.LITTLE_ENDIAN);
-        excerpt.putLong(CHAIN_ID_OFFSET, chainId, ByteOrder.LITTLE_ENDIAN);
-        excerpt.putInt(LENGTH_OFFSET, length, ByteOrder.LITTLE_ENDIAN);
-        buffer.getBytes(offset, excerpt, HEADER_LENGTH, length);
-        excerpt.putInt(CRC_OFFSET, checksum(crc, excerpt.byteArray(), length), ByteOrder.LITTLE_ENDIAN);
-        try (DocumentContext document = appender.writingDocument())
+        isContinued = true;
+        Generation target = target();
+        try
         {
-            document.wire().bytes().write(excerpt.byteArray(), 0, HEADER_LENGTH + length);
+            target.append(buffer, offset, length, eventSeq, endPosition, chainId);
         }
-        if (readBackDue)
+        catch (final IOException | RuntimeException | InternalError ex)
         {
-            readBack(eventSeq, appender.lastIndexAppended());
+            // An InternalError is SIGBUS: another program has filled the disk just as a file began.
+            final MemoryGeneration memory = fallBack(target, ex);
+            memory.append(buffer, offset, length, eventSeq, endPosition, chainId);
+            target = memory;
+        }
+        if (target != content)
+        {
+            final Generation old = content;
+            content = target;
+            closeAndDelete(old);
+            LOG.info("journal continues {} at event {}", target instanceof DiskGeneration ? "on disk" : "in memory",
+                eventSeq);
+        }
+        if (isReadBackDue)
+        {
+            readBack(eventSeq);
         }
         lastChainId = chainId;
         last = new Checkpoint(eventSeq, endPosition, chainHash);
-        if (0 == firstEventSeq)
-        {
-            firstEventSeq = eventSeq;
-        }
         lastEventSeq = eventSeq;
         if (!discardedEnds.isEmpty())
         {
             deleteRefetched(buffer, offset, length);
         }
+    }
+
+    /** Returns the generation for the next event, which replaces the current one if it is another. */
+    private Generation target()
+    {
+        if (content instanceof DiskGeneration disk)
+        {
+            return disk.isOutOfCycles() ? newGeneration() : disk;
+        }
+        if (Math.abs(clock.time() - diskRetryMs) < DISK_RETRY_MS)
+        {
+            return content;
+        }
+        diskRetryMs = clock.time();
+        final DiskGeneration disk = limit.hasRoomToBegin() ? newDiskGeneration() : null;
+        return null == disk ? content : disk;
+    }
+
+    private MemoryGeneration fallBack(final Generation failed, final Throwable cause)
+    {
+        if (failed != content)
+        {
+            closeAndDelete(failed);
+        }
+        if (Thread.currentThread().isInterrupted())
+        {
+            throw new IllegalStateException("the bridge stops", cause);
+        }
+        return content instanceof MemoryGeneration memory ? memory : newMemoryGeneration(cause.toString());
+    }
+
+    private static void closeAndDelete(final Generation old)
+    {
+        if (old instanceof DiskGeneration disk)
+        {
+            disk.delete();
+        }
+        old.close();
     }
 
     /** Deletes the discarded generations that end with the event just appended, or with the one before it. */
@@ -264,109 +271,149 @@ public final class EventJournal implements AutoCloseable
             if (end.eventSeq() <= lastEventSeq)
             {
                 discardedEnds.remove(folder);
-                final Content old = discardedContents.remove(folder);
+                final DiskGeneration old = discardedContents.remove(folder);
                 if (end.chainHash() == last.chainHash() ||
                     EventChain.next(end.chainHash(), buffer, offset, length) == last.chainHash())
                 {
+                    unwrittenMarks.remove(folder);
                     deleteWithLastReader(folder, old);
                 }
             }
         }
     }
 
-    private static void deleteWithLastReader(final Path folder, final Content old)
+    private static void deleteWithLastReader(final Path folder, final DiskGeneration old)
     {
-        if (null != old)
-        {
-            old.discarded = true;
-        }
-        if (null == old || 0 == old.holders.get())
+        if (null == old)
         {
             IoUtil.delete(folder.toFile(), true);
+        }
+        else
+        {
+            old.delete();
         }
     }
 
     /** Discards all events and starts a new generation. Readers detect this with {@link Reader#isCurrent()}. */
     public void discard()
     {
-        final Path folder = content.folder;
-        final String[] files = folder.toFile().list((dir, name) -> name.endsWith(".cq4"));
-        if (null == files || 0 == files.length || Files.exists(folder.resolve(RELEASED)))
+        if (content instanceof DiskGeneration disk)
         {
-            content.discarded = true;
-        }
-        else
-        {
-            DurableFiles.write(folder.resolve(SET_ASIDE), lastEventSeq + " " + last.chainHash());
-            discardedEnds.put(folder, last);
-            discardedContents.put(folder, content);
+            final Path folder = disk.folder();
+            if (!DiskGeneration.hasFiles(folder) || Files.exists(folder.resolve(RELEASED)))
+            {
+                disk.delete();
+            }
+            else
+            {
+                mark(folder, lastEventSeq + " " + last.chainHash());
+                discardedEnds.put(folder, last);
+                discardedContents.put(folder, disk);
+            }
         }
         beginGeneration();
     }
 
-    /** As {@link #discard}, but the events stay on disk until they are {@link #release}d. Returns their folder. */
+    /**
+     * As {@link #discard}, but the events stay on disk until they are {@link #release}d.
+     *
+     * @return their folder, or null if they were only in memory.
+     */
     public Path setAside()
     {
-        final Path folder = content.folder;
-        DurableFiles.write(folder.resolve(SET_ASIDE), "");
+        final Path folder = content instanceof DiskGeneration disk ? disk.folder() : null;
+        if (null != folder)
+        {
+            mark(folder, "");
+        }
         beginGeneration();
         return folder;
     }
 
-    private void beginGeneration()
+    private void mark(final Path folder, final String text)
     {
-        final long generation = newestGeneration() + 1;
-        lastEventSeq = 0;
-        firstEventSeq = 0;
-        lastChainId = 0;
-        last = Checkpoint.START;
-        final Content old = letGo();
-        openGeneration(generation);
-        if (null != old)
+        unwrittenMarks.put(folder, text);
+        writeMarks();
+    }
+
+    private boolean writeMarks()
+    {
+        try
         {
-            old.release();
+            unwrittenMarks.forEach((folder, text) -> DurableFiles.write(folder.resolve(SET_ASIDE), text));
+            unwrittenMarks.clear();
+            return true;
+        }
+        catch (final UncheckedIOException ex)
+        {
+            LOG.warn("cannot mark a journal as set aside yet: {}", ex.getMessage());
+            return false;
         }
     }
 
-    /** Deletes the roll cycles that hold no event after {@code eventSeq}. The current cycle is always kept. */
+    private void beginGeneration()
+    {
+        lastEventSeq = 0;
+        lastChainId = 0;
+        last = Checkpoint.START;
+        isReadBackDue = true;
+        final Generation old = content;
+        content = newGeneration();
+        if (null != old)
+        {
+            old.close();
+        }
+    }
+
+    private Generation newGeneration()
+    {
+        final DiskGeneration disk = limit.hasRoom() ? newDiskGeneration() : null;
+        return null == disk ? newMemoryGeneration("the disk is full or not writable") : disk;
+    }
+
+    private MemoryGeneration newMemoryGeneration(final String reason)
+    {
+        LOG.warn("journal keeps only its latest events, in memory, until {} has room: {}", directory, reason);
+        diskRetryMs = clock.time();
+        return new MemoryGeneration();
+    }
+
+    /** Returns null if it cannot be created. */
+    private DiskGeneration newDiskGeneration()
+    {
+        if (!writeMarks())
+        {
+            return null;
+        }
+        generation = newestGeneration() + 1;
+        final Path folder = generationDirectory(generation);
+        try
+        {
+            return new DiskGeneration(folder, limit, clock);
+        }
+        catch (final RuntimeException | InternalError ex)
+        {
+            LOG.warn("cannot create {}: {}", folder, ex.toString());
+            IoUtil.delete(folder.toFile(), true);
+            return null;
+        }
+    }
+
+    /** Deletes the files that hold no event after {@code eventSeq}. The newest file is always kept. */
     public void purge(final long eventSeq)
     {
-        final NavigableSet<Long> cycles = cycles();
-        if (cycles.size() < 2)
+        if (content instanceof DiskGeneration disk)
         {
-            return;
+            disk.purge(eventSeq);
         }
-        final File[] files = generationDirectory(content.generation).toFile().listFiles(
-            (dir, name) -> name.endsWith(".cq4"));
-        if (null == files || files.length != cycles.size())
+    }
+
+    /** Evicts what exceeds the limit. Appends do that too, but other programs can fill the disk between them. */
+    public void evict()
+    {
+        if (isContinued && content instanceof DiskGeneration disk)
         {
-            return;
-        }
-        Arrays.sort(files);
-        int index = 0;
-        long newFirst = firstEventSeq;
-        try (Reader reader = reader())
-        {
-            for (final Long cycle : cycles.tailSet(cycles.first(), false))
-            {
-                final long firstOfNext = reader.firstEventSeqOf(cycle.intValue());
-                if (firstOfNext <= 0 || firstOfNext > eventSeq + 1)
-                {
-                    break;
-                }
-                Files.deleteIfExists(files[index++].toPath());
-                newFirst = firstOfNext;
-            }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        if (index > 0)
-        {
-            queue.refreshDirectoryListing();
-            firstEventSeq = newFirst;
-            LOG.info("journal purged: {} files, first event is now {}", index, newFirst);
+            disk.evict();
         }
     }
 
@@ -387,53 +434,36 @@ public final class EventJournal implements AutoCloseable
     /** Returns a reader of the current generation. One thread must use it and close it. */
     public Reader reader()
     {
-        return new Reader(content);
+        while (!isClosed)
+        {
+            final Generation source = content;
+            final Generation.Cursor cursor = source.cursor();
+            if (null != cursor)
+            {
+                return new Reader(source, cursor);
+            }
+        }
+        throw new IllegalStateException("the journal is closed");
     }
 
     @Override
     public void close()
     {
-        final Content old = letGo();
-        if (null != old)
+        if (!isClosed)
         {
-            old.release();
+            isClosed = true;
+            content.close();
         }
     }
 
-    private Content letGo()
+    private Path generationDirectory(final long number)
     {
-        if (null != appender)
-        {
-            appender.close();
-            appender = null;
-        }
-        final Content old = null == queue ? null : content;
-        queue = null;
-        return old;
-    }
-
-    private void openGeneration(final long generation)
-    {
-        final Content opened = new Content(generation, generationDirectory(generation), builder());
-        queue = opened.queue;
-        content = opened;
-        appender = queue.createAppender();
-        readBackDue = true;
-    }
-
-    private SingleChronicleQueueBuilder builder()
-    {
-        return SingleChronicleQueueBuilder.single().rollCycle(rollCycle).timeProvider(clock).blockSize(BLOCK_LENGTH);
-    }
-
-    private Path generationDirectory(final long generation)
-    {
-        return directory.resolve("generation-" + generation);
+        return directory.resolve("generation-" + number);
     }
 
     private long newestGeneration()
     {
-        long newest = null == content ? 1 : content.generation;
+        long newest = generation;
         for (final Path folder : generations(directory))
         {
             newest = Math.max(newest, Long.parseLong(folder.toFile().getName().substring("generation-".length())));
@@ -445,12 +475,16 @@ public final class EventJournal implements AutoCloseable
     {
         for (final Path folder : generations(directory))
         {
-            if (!folder.equals(content.folder) &&
-                (!Files.exists(folder.resolve(SET_ASIDE)) || Files.exists(folder.resolve(RELEASED))))
+            if (content instanceof DiskGeneration disk && folder.equals(disk.folder()) ||
+                unwrittenMarks.containsKey(folder))
+            {
+                continue;
+            }
+            if (!Files.exists(folder.resolve(SET_ASIDE)) || Files.exists(folder.resolve(RELEASED)))
             {
                 IoUtil.delete(folder.toFile(), true);
             }
-            else if (Files.exists(folder.resolve(SET_ASIDE)))
+            else
             {
                 final String[] end = UncheckedIo.get(() -> Files.readString(folder.resolve(SET_ASIDE))).split(" ");
                 if (2 == end.length)
@@ -461,33 +495,24 @@ public final class EventJournal implements AutoCloseable
         }
     }
 
-    private NavigableSet<Long> cycles()
-    {
-        try
-        {
-            return queue.listCyclesBetween(queue.firstCycle(), queue.lastCycle());
-        }
-        catch (final RuntimeException ex)
-        {
-            throw new JournalDamagedException("cycles cannot be listed: " + ex);
-        }
-    }
-
     /** Finds the last valid excerpt by scanning the last {@link #CHECKED_ON_OPEN} excerpts. */
-    private void recover()
+    private void recover(final Path folder)
     {
+        final DiskGeneration disk = new DiskGeneration(folder, limit, clock);
+        content = disk;
+        generation = newestGeneration();
+        final long end = disk.load();
+        final long first = disk.firstEventSeq();
+        if (0 == first)
+        {
+            return;
+        }
+        if (end < first)
+        {
+            throw new JournalDamagedException("first event " + first + ", last event " + end);
+        }
         try (Reader reader = reader())
         {
-            final long first = reader.firstEventSeq();
-            if (0 == first)
-            {
-                return;
-            }
-            final long end = reader.lastEventSeq();
-            if (end < first)
-            {
-                throw new JournalDamagedException("first event " + first + ", last event " + end);
-            }
             final long from = Math.max(first, end - CHECKED_ON_OPEN);
             if (!reader.seek(from))
             {
@@ -504,7 +529,6 @@ public final class EventJournal implements AutoCloseable
             }
             lastChainId = newest.chainId();
             last = new Checkpoint(newest.eventSeq(), newest.position(), newest.chainHash());
-            firstEventSeq = first;
             lastEventSeq = newest.eventSeq();
         }
     }
@@ -513,57 +537,47 @@ public final class EventJournal implements AutoCloseable
      * Checks, once per open, that the first new excerpt is reachable from the old end. A hole left by a lost page would
      * hide everything appended after it.
      */
-    private void readBack(final long eventSeq, final long index)
+    private void readBack(final long eventSeq)
     {
-        readBackDue = false;
+        isReadBackDue = false;
         try (Reader reader = reader())
         {
-            final boolean found = 0 == lastEventSeq ? reader.seek(eventSeq) : reader.seek(lastEventSeq);
-            SettlementEvent event = found ? reader.next() : null;
+            SettlementEvent event = reader.seek(Math.max(lastEventSeq, firstEventSeq())) ? reader.next() : null;
             if (null != event && event.eventSeq() != eventSeq)
             {
                 event = reader.next();
             }
             if (null == event || event.eventSeq() != eventSeq)
             {
-                throw new JournalDamagedException(
-                    "event " + eventSeq + " was appended at index " + Long.toHexString(index) + " but cannot be read");
+                throw new JournalDamagedException("event " + eventSeq + " was appended but cannot be read");
             }
         }
-    }
-
-    private static int checksum(final CRC32C crc, final byte[] excerpt, final int length)
-    {
-        crc.reset();
-        crc.update(excerpt, 0, CRC_OFFSET);
-        crc.update(excerpt, HEADER_LENGTH, length);
-        return (int)crc.getValue();
     }
 
     /** A cursor that verifies the CRC, sequence number and chain hash of each event. Single-threaded. */
     public final class Reader implements AutoCloseable
     {
-        private final Content source;
-        private final ExcerptTailer tailer;
-        private final byte[] bytes = new byte[HEADER_LENGTH + EventStream.MAX_EVENT_LENGTH];
-        private final UnsafeBuffer header = new UnsafeBuffer(bytes);
-        private final CRC32C readCrc = new CRC32C();
-        private long previousSeq;
+        private final Generation source;
+        private final Generation.Cursor cursor;
+        /** The generation's first event when the cursor was positioned. If that rises, its file may be gone. */
+        private long knownFirstSeq;
+        /** 0 until the first seek or event. */
+        private long nextSeq;
         private long previousHash;
         private boolean hasPrevious;
+        private boolean isReleased;
 
-        private Reader(final Content source)
+        private Reader(final Generation source, final Generation.Cursor cursor)
         {
             this.source = source;
-            source.holders.incrementAndGet();
-            this.tailer = source.queue.createTailer();
-            tailer.singleThreadedCheckDisabled(true);
+            this.cursor = cursor;
+            knownFirstSeq = source.firstEventSeq();
         }
 
-        /** Returns false once the journal has been discarded; then close this reader and open a new one. */
+        /** Returns false once the journal has been discarded, or has evicted the next event; then close this reader. */
         public boolean isCurrent()
         {
-            return source == content;
+            return source == content && (0 == nextSeq || nextSeq >= source.firstEventSeq());
         }
 
         /**
@@ -572,151 +586,88 @@ public final class EventJournal implements AutoCloseable
         public boolean seek(final long eventSeq)
         {
             hasPrevious = false;
-            final int firstCycle = source.queue.firstCycle();
-            int cycle = source.queue.lastCycle();
-            while (cycle >= firstCycle && cycle != Integer.MIN_VALUE)
+            nextSeq = eventSeq;
+            return position();
+        }
+
+        private boolean position()
+        {
+            for (long first = source.firstEventSeq(); nextSeq >= first; first = source.firstEventSeq())
             {
-                final long first = firstEventSeqOf(cycle);
-                if (first > 0 && first <= eventSeq)
+                try
                 {
-                    return moveTo(cycle, eventSeq - first, eventSeq);
+                    if (cursor.seek(nextSeq))
+                    {
+                        knownFirstSeq = first;
+                        return true;
+                    }
+                    if (first == source.firstEventSeq())
+                    {
+                        return false;
+                    }
                 }
-                cycle = before(cycle);
+                catch (final RuntimeException | AssertionError ex)
+                {
+                    if (first == source.firstEventSeq())
+                    {
+                        throw ex;
+                    }
+                }
             }
             return false;
         }
 
-        private boolean moveTo(final int cycle, final long sequence, final long eventSeq)
-        {
-            final long index = source.queue.rollCycle().toIndex(cycle, sequence);
-            hasPrevious = false;
-            if (!tailer.moveToIndex(index))
-            {
-                return false;
-            }
-            final SettlementEvent event = read();
-            if (null == event)
-            {
-                return false;
-            }
-            if (event.eventSeq() != eventSeq)
-            {
-                throw new JournalDamagedException("expected event " + eventSeq + ", found " + event.eventSeq());
-            }
-            hasPrevious = false;
-            return tailer.moveToIndex(index);
-        }
-
-        private int before(final int cycle)
-        {
-            try
-            {
-                final int earlier = source.queue.nextCycle(cycle, TailerDirection.BACKWARD);
-                return earlier < 0 ? Integer.MIN_VALUE : earlier;
-            }
-            catch (final ParseException ex)
-            {
-                throw new JournalDamagedException("cycles cannot be listed: " + ex);
-            }
-        }
-
         /**
-         * Returns the next event, or null if none is available yet.
+         * Returns the next event, or null if none is available yet, or if it has been evicted.
          *
          * @throws JournalDamagedException when the event fails verification.
          */
         public SettlementEvent next()
         {
-            final SettlementEvent event = read();
+            while (0 == nextSeq || knownFirstSeq == source.firstEventSeq() || position())
+            {
+                try
+                {
+                    return verified(cursor.read());
+                }
+                catch (final RuntimeException | AssertionError ex)
+                {
+                    if (0 == nextSeq || knownFirstSeq == source.firstEventSeq())
+                    {
+                        throw ex;
+                    }
+                }
+            }
+            return null;
+        }
+
+        private SettlementEvent verified(final SettlementEvent event)
+        {
             if (null != event)
             {
-                if (hasPrevious && event.eventSeq() != previousSeq + 1)
+                if (0 != nextSeq && event.eventSeq() != nextSeq)
                 {
-                    throw new JournalDamagedException("event " + event.eventSeq() + " after " + previousSeq);
+                    throw new JournalDamagedException("event " + event.eventSeq() + " after " + (nextSeq - 1));
                 }
                 if (hasPrevious && event.chainHash() !=
                     EventChain.next(previousHash, event.buffer(), 0, event.bytes().length))
                 {
                     throw new JournalDamagedException("chain broken at event " + event.eventSeq());
                 }
-                previousSeq = event.eventSeq();
+                nextSeq = event.eventSeq() + 1;
                 previousHash = event.chainHash();
                 hasPrevious = true;
             }
             return event;
         }
 
-        private SettlementEvent read()
-        {
-            final int length;
-            try (DocumentContext document = tailer.readingDocument())
-            {
-                if (!document.isPresent())
-                {
-                    return null;
-                }
-                final Bytes<?> stored = document.wire().bytes();
-                final long remaining = stored.readRemaining();
-                if (remaining < HEADER_LENGTH || remaining > bytes.length)
-                {
-                    throw new JournalDamagedException("excerpt of " + remaining + " bytes");
-                }
-                stored.read(bytes, 0, (int)remaining);
-                length = (int)remaining - HEADER_LENGTH;
-            }
-            if (length < EventChain.HASH_LENGTH ||
-                header.getInt(LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN) != length ||
-                header.getInt(CRC_OFFSET, ByteOrder.LITTLE_ENDIAN) != checksum(readCrc, bytes, length))
-            {
-                throw new JournalDamagedException("bad CRC after event " + previousSeq);
-            }
-            final byte[] event = Arrays.copyOfRange(bytes, HEADER_LENGTH, HEADER_LENGTH + length);
-            return new SettlementEvent(
-                header.getLong(0, ByteOrder.LITTLE_ENDIAN),
-                header.getLong(POSITION_OFFSET, ByteOrder.LITTLE_ENDIAN),
-                header.getLong(HEADER_LENGTH + length - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN),
-                header.getLong(CHAIN_ID_OFFSET, ByteOrder.LITTLE_ENDIAN),
-                event);
-        }
-
-        private long firstEventSeqOf(final int cycle)
-        {
-            hasPrevious = false;
-            if (!tailer.moveToIndex(source.queue.rollCycle().toIndex(cycle, 0)))
-            {
-                return 0;
-            }
-            final SettlementEvent event = read();
-            return null == event ? 0 : event.eventSeq();
-        }
-
-        private long firstEventSeq()
-        {
-            hasPrevious = false;
-            tailer.toStart();
-            final SettlementEvent event = read();
-            return null == event ? 0 : event.eventSeq();
-        }
-
-        private long lastEventSeq()
-        {
-            hasPrevious = false;
-            final long index = source.queue.lastIndex();
-            if (index < 0 || !tailer.moveToIndex(index))
-            {
-                return 0;
-            }
-            final SettlementEvent event = read();
-            return null == event ? 0 : event.eventSeq();
-        }
-
         @Override
         public void close()
         {
-            if (!tailer.isClosed())
+            if (!isReleased)
             {
-                tailer.close();
-                source.release();
+                isReleased = true;
+                cursor.close();
             }
         }
     }

@@ -2,10 +2,13 @@ package io.lockstep.settlement.kafka;
 
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.IoUtil;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +21,9 @@ public final class CodecDirSelector
 {
     private static final Logger LOG = LoggerFactory.getLogger(CodecDirSelector.class);
     private static final List<String> FOLDER_PROPERTIES = List.of("org.xerial.snappy.tempdir", "ZstdTempFolder");
+    private static final long LIBRARY_BYTES = 2L << 20;
+    /** The version of Kafka's record format. */
+    private static final byte MAGIC = 2;
 
     private CodecDirSelector()
     {
@@ -25,12 +31,27 @@ public final class CodecDirSelector
 
     /**
      * Prefers a directory under journal.dir, and empties it first, because a killed bridge leaves its libraries behind.
+     * The libraries are unpacked at once: the disk may be full by the first deposit that needs one.
      */
-    public static void prepareBridge(final SettlementConfiguration configuration) throws IOException
+    public static void prepareBridge(final SettlementConfiguration configuration)
     {
         final Path ownDir = configuration.journalDir().resolve("native");
         IoUtil.delete(ownDir.toFile(), true);
-        choose(List.of(Files.createDirectories(ownDir), temporaryDir(), Path.of(configuration.aeronDir())));
+        ownDir.toFile().mkdirs();
+        choose(List.of(ownDir, temporaryDir(), Path.of(configuration.aeronDir())));
+        List.of("snappy", "zstd").forEach(CodecDirSelector::load);
+    }
+
+    private static void load(final String codec)
+    {
+        try (OutputStream out = Compression.of(codec).build().wrapForOutput(new ByteBufferOutputStream(0), MAGIC))
+        {
+            out.write(0);
+        }
+        catch (final IOException | RuntimeException | LinkageError ex)
+        {
+            LOG.warn("records in {} are unreadable: {}", codec, ex.toString());
+        }
     }
 
     /** Prefers the temporary directory: a tool exits normally, and so deletes its libraries. */
@@ -44,10 +65,11 @@ public final class CodecDirSelector
         return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
-    /** Uses the first candidate that allows execution, unless the operator has set the system property. */
+    /** Uses the first candidate that has room and allows execution, unless the operator has set the system property. */
     private static void choose(final List<Path> candidates)
     {
-        final Path folder = candidates.stream().filter(CodecDirSelector::allowsExecution).findFirst().orElse(null);
+        final Path folder = candidates.stream().filter((it) -> it.toFile().getUsableSpace() >= LIBRARY_BYTES)
+            .filter(CodecDirSelector::allowsExecution).findFirst().orElse(null);
         for (final String property : FOLDER_PROPERTIES)
         {
             if (null != System.getProperty(property))
@@ -56,7 +78,7 @@ public final class CodecDirSelector
             }
             if (null == folder)
             {
-                LOG.warn("compressed records may be unreadable: none of {} allows execution; set -D{}",
+                LOG.warn("compressed records may be unreadable: none of {} has room and allows execution; set -D{}",
                     candidates, property);
             }
             else

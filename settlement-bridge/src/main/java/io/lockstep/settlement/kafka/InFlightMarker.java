@@ -1,5 +1,8 @@
 package io.lockstep.settlement.kafka;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,6 +20,7 @@ final class InFlightMarker
     /** Sentinel timestamp: no record is in flight. */
     static final long NONE = 0;
 
+    private static final Logger LOG = LoggerFactory.getLogger(InFlightMarker.class);
     private static final String FILE_NAME = "kafka-in-flight.dat";
     private static final int LEASE_END_OFFSET = 0;
     private static final int TIMESTAMP_OFFSET = Long.BYTES;
@@ -32,11 +36,19 @@ final class InFlightMarker
 
     /**
      * Maps the marker's file in the journal directory. If that directory does not exist, as when no bridge runs here,
-     * the marker is kept on the heap.
+     * or if its disk is full, the marker is kept on the heap.
      */
-    static InFlightMarker open(final Path directory) throws IOException
+    static InFlightMarker open(final Path directory)
     {
-        return Files.isDirectory(directory) ? new InFlightMarker(directory) : new InFlightMarker();
+        try
+        {
+            return Files.isDirectory(directory) ? new InFlightMarker(directory) : new InFlightMarker();
+        }
+        catch (final IOException ex)
+        {
+            LOG.warn("cannot use {}, so a restart will wait for records in flight: {}", FILE_NAME, ex.toString());
+            return new InFlightMarker();
+        }
     }
 
     private InFlightMarker(final Path directory) throws IOException

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -51,6 +52,7 @@ final class TopicTracker
     private final Path file;
     private final Map<String, String> values = new TreeMap<>();
     private Map<String, String> saved = Map.of();
+    private boolean isUnwritable;
 
     TopicTracker(final SettlementConfiguration configuration, final TopicHalts halts)
     {
@@ -218,11 +220,25 @@ final class TopicTracker
 
     private void save()
     {
-        if (!values.equals(saved) && Files.isDirectory(configuration.journalDir()))
+        // A halt must be stored before the change that caused it.
+        if (halts.save() && !values.equals(saved) && Files.isDirectory(configuration.journalDir()))
         {
-            DurableFiles.write(file, values.entrySet().stream()
-                .map((entry) -> entry.getKey() + "=" + entry.getValue() + "\n").collect(Collectors.joining()));
-            saved = Map.copyOf(values);
+            try
+            {
+                DurableFiles.write(file, values.entrySet().stream()
+                    .map((entry) -> entry.getKey() + "=" + entry.getValue() + "\n").collect(Collectors.joining()));
+                saved = Map.copyOf(values);
+                isUnwritable = false;
+            }
+            catch (final UncheckedIOException ex)
+            {
+                // An older file makes a restart find the same changes again.
+                if (!isUnwritable)
+                {
+                    LOG.warn("cannot write {} yet: {}", file, ex.getMessage());
+                }
+                isUnwritable = true;
+            }
         }
     }
 }

@@ -65,6 +65,9 @@ public final class SettlementConfiguration
         "Aeron directory; the bridge launches an embedded media driver unless one is running there");
     private static final Setting<Path> JOURNAL_DIR =
         KEYS.addRequired("journal.dir", Rule.path(), "directory of the event journal, a cache that may be deleted");
+    private static final Setting<Long> JOURNAL_MAX_BYTES = KEYS.add(
+        "journal.max.bytes", Rule.number(4L << 20, 1L << 40, "bytes"), Long.toString(8L << 30),
+        "size limit of the journal; a sink that is further behind reads from the nodes");
     private static final Setting<Path> LOSS_DIR = KEYS.addOptional(
         "loss.dir", Rule.path(), "losses, beside journal.dir",
         "directory of the records of changes that a restore has lost; keep it");
@@ -295,6 +298,11 @@ public final class SettlementConfiguration
     public Path journalDir()
     {
         return values.get(JOURNAL_DIR);
+    }
+
+    public long journalMaxBytes()
+    {
+        return values.get(JOURNAL_MAX_BYTES);
     }
 
     public Path lossDir()

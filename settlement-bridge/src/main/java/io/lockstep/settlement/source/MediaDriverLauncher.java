@@ -76,12 +76,24 @@ public final class MediaDriverLauncher
         {
             return null;
         }
-        Files.writeString(file, NOT_BEGUN);
+        remember(file, NOT_BEGUN);
         // The bridge's clients take their driver's clock, so that a step of the system clock times none of them out.
         final MediaDriver driver =
             MediaDriver.launch(context(aeronDir, udp, receiveIntervalNs).epochClock(SlewedClock.INSTANCE));
-        Files.writeString(file, id(aeronDir));
+        remember(file, id(aeronDir));
         return driver;
+    }
+
+    private static void remember(final Path file, final String id)
+    {
+        try
+        {
+            Files.writeString(file, id);
+        }
+        catch (final IOException ex)
+        {
+            LOG.warn("cannot write {}, so a restart will wait for the driver's heartbeat: {}", file, ex.toString());
+        }
     }
 
     /** Returns the start time and pid of the directory's last driver, or an empty string if it has had none. */

@@ -3,8 +3,6 @@ package io.lockstep.settlement.journal;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.source.SettlementEvent;
-import net.openhft.chronicle.core.time.SetTimeProvider;
-import net.openhft.chronicle.queue.rollcycles.TestRollCycles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +14,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -29,10 +28,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(30)
 class EventJournalTest
 {
+    private static final long DISK_BYTES = 16L << 20;
+    private static final long MAX_BYTES = 4L << 20;
+    private static final List<SettlementEvent> MANY = EventStreamFixture.random(3, 50_000).events();
+
     @TempDir
     private Path directory;
 
     private final List<SettlementEvent> events = EventStreamFixture.random(1, 500).events();
+    private long nowMs = TimeUnit.DAYS.toMillis(20_000);
+    private long freeBytes = DISK_BYTES;
+
+    private EventJournal open(final long maxBytes)
+    {
+        return EventJournal.open(directory, new JournalLimit(maxBytes, DISK_BYTES, () -> freeBytes), () -> nowMs);
+    }
 
     private static void append(final EventJournal journal, final List<SettlementEvent> events)
     {
@@ -227,14 +237,13 @@ class EventJournalTest
     @Test
     void shouldReadAcrossRollCyclesAndPurgeWhatEverySinkHolds() throws IOException
     {
-        final SetTimeProvider clock = new SetTimeProvider(TimeUnit.DAYS.toNanos(20_000));
-        try (EventJournal journal = EventJournal.open(directory, TestRollCycles.TEST_SECONDLY, clock);
+        try (EventJournal journal = open(Long.MAX_VALUE);
             EventJournal.Reader reader = journal.reader())
         {
             for (int from = 0; from < 500; from += 100)
             {
                 append(journal, events.subList(from, from + 100));
-                clock.advanceMillis(5_000);
+                nowMs += TimeUnit.MINUTES.toMillis(10);
             }
             assertEquals(5, files());
             journal.purge(99);
@@ -251,10 +260,147 @@ class EventJournalTest
             journal.purge(500);
             assertEquals(1, files(), "the cycle being written stays");
         }
-        try (EventJournal journal = EventJournal.open(directory, TestRollCycles.TEST_SECONDLY, clock))
+        try (EventJournal journal = open(Long.MAX_VALUE))
         {
             assertEquals(SinkPosition.after(events.get(499)), new SinkPosition(journal.chainId(), journal.last()));
             assertEquals(401, journal.firstEventSeq());
+        }
+    }
+
+    @Test
+    void shouldEvictTheOldestEventsAtItsLimitEvenUnderAReader() throws IOException
+    {
+        try (EventJournal journal = open(MAX_BYTES);
+            EventJournal.Reader late = journal.reader();
+            EventJournal.Reader timely = journal.reader())
+        {
+            append(journal, MANY.subList(0, 1));
+            assertTrue(late.seek(1));
+            assertTrue(timely.seek(1));
+            assertEquals(1, timely.next().eventSeq());
+            for (final SettlementEvent event : MANY.subList(1, MANY.size()))
+            {
+                append(journal, List.of(event));
+                assertEquals(event.eventSeq(), timely.next().eventSeq());
+                assertTrue(journal.diskBytes() <= MAX_BYTES);
+            }
+
+            assertTrue(timely.isCurrent());
+            assertFalse(late.isCurrent());
+            assertNull(late.next());
+            assertFalse(late.seek(journal.firstEventSeq() - 1));
+            assertTrue(late.seek(journal.firstEventSeq()));
+            assertTrue(files() >= 3 && files() <= 4, files() + " files of a MiB");
+        }
+        try (EventJournal journal = open(MAX_BYTES))
+        {
+            assertEquals(MANY.size(), journal.lastEventSeq());
+            assertTrue(journal.diskBytes() > MAX_BYTES / 2, "the earlier run's files count");
+        }
+    }
+
+    @Test
+    void shouldNeverTakeAnEvictionForDamage() throws Exception
+    {
+        try (EventJournal journal = open(MAX_BYTES))
+        {
+            final CompletableFuture<Void> appends = CompletableFuture.runAsync(() -> append(journal, MANY));
+            while (!appends.isDone())
+            {
+                try (EventJournal.Reader reader = journal.reader())
+                {
+                    long eventSeq = Math.max(1, journal.firstEventSeq());
+                    for (SettlementEvent event = reader.seek(eventSeq) ? reader.next() : null;
+                        null != event && 0 != eventSeq % 5_000; event = reader.next())
+                    {
+                        assertEquals(eventSeq++, event.eventSeq());
+                    }
+                }
+            }
+            appends.get();
+            assertTrue(journal.firstEventSeq() > 1);
+        }
+    }
+
+    @Test
+    void shouldContinueInMemoryWhileTheDiskIsFull() throws IOException
+    {
+        try (EventJournal journal = open(MAX_BYTES))
+        {
+            append(journal, MANY.subList(0, 100));
+            freeBytes = 0;
+            append(journal, MANY.subList(100, 40_000));
+
+            assertEquals(0, files());
+            assertEquals(40_001 - MemoryGeneration.CAPACITY, journal.firstEventSeq());
+            try (EventJournal.Reader reader = journal.reader())
+            {
+                assertFalse(reader.seek(journal.firstEventSeq() - 1));
+                assertTrue(reader.seek(40_000));
+                assertEquals(SinkPosition.after(MANY.get(39_999)), SinkPosition.after(reader.next()));
+
+                freeBytes = DISK_BYTES;
+                nowMs += TimeUnit.MINUTES.toMillis(1);
+                append(journal, MANY.subList(40_000, 40_010));
+                assertFalse(reader.isCurrent());
+            }
+        }
+        try (EventJournal journal = open(MAX_BYTES))
+        {
+            assertEquals(List.of(40_001L, 40_010L), List.of(journal.firstEventSeq(), journal.lastEventSeq()));
+        }
+    }
+
+    @Test
+    void shouldEvictNothingThatTheNodesMayHaveLost()
+    {
+        try (EventJournal journal = open(Long.MAX_VALUE))
+        {
+            append(journal, MANY.subList(0, 20_000));
+        }
+        freeBytes = 0;
+
+        final Path folder;
+        try (EventJournal journal = open(MAX_BYTES))
+        {
+            journal.evict();
+            folder = journal.setAside();
+            append(journal, events);
+            journal.evict();
+        }
+        open(MAX_BYTES).close();
+
+        try (EventJournal old = EventJournal.inspect(folder); EventJournal.Reader reader = old.reader())
+        {
+            MANY.subList(0, 20_000).forEach((event) -> assertEquals(event.chainHash(), reader.next().chainHash()));
+        }
+    }
+
+    @Test
+    void shouldGiveSpaceToOtherProgramsWhileIdle() throws IOException
+    {
+        try (EventJournal journal = open(Long.MAX_VALUE))
+        {
+            append(journal, MANY.subList(0, 20_000));
+            journal.evict();
+            assertEquals(1, journal.firstEventSeq());
+            final long files = files();
+
+            freeBytes = 3 * JournalLimit.MIN_FREE_BYTES / 2;
+            journal.evict();
+
+            assertEquals(files - 1, files());
+        }
+    }
+
+    @Test
+    void shouldNameNoFileAfterTheFuture() throws IOException
+    {
+        nowMs = TimeUnit.MINUTES.toMillis(25);
+        try (EventJournal journal = open(Long.MAX_VALUE))
+        {
+            append(journal, MANY.subList(0, 20_000));
+            assertTrue(files() <= 2 && journal.firstEventSeq() > 1);
         }
     }
 
