@@ -513,6 +513,10 @@ dashboards:
   - {title: Deposits and withdrawals, unit: ops, expr: 'rate(lockstep_bridge_operations_total[1m])', legend: '{{result}}'}
   - {title: Pending deposits and withdrawals, expr: lockstep_bridge_operations_waiting, legend: '{{instance}}'}
   - {title: Time since the last event, unit: s, expr: lockstep_bridge_silence_seconds, legend: silence}
+  - title: Settlement lag, as a share of its limit
+    unit: percentunit
+    expr: max(lockstep_settlement_lag_seconds / (lockstep_settlement_lag_limit_seconds > 0))
+    legend: lag
   - {title: Journal on disk, unit: bytes, expr: lockstep_bridge_journal_bytes, legend: '{{instance}}'}
 
 - name: gateway

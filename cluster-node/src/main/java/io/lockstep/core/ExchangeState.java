@@ -9,6 +9,7 @@ import io.lockstep.core.order.OrderRegistry;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
+import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.UBSCore;
 
 /**
@@ -37,6 +38,7 @@ final class ExchangeState
     final SiteState site = new SiteState();
     final RecoveryPolicy recovery = new RecoveryPolicy(this);
     final RetentionClock retention = new RetentionClock();
+    final SettlementLag lag = new SettlementLag();
     final TransferLog transfers;
     final PendingWithdrawals withdrawals;
     /** Identifies the event chain; 0 before genesis. */
@@ -70,6 +72,12 @@ final class ExchangeState
     boolean isClosed()
     {
         return ClosureReason.NONE != closure;
+    }
+
+    /** Returns why no order may be placed or moved now, or NONE. */
+    RejectCode checkTrading()
+    {
+        return isClosed() ? RejectCode.EXCHANGE_CLOSED : lag.isAboveLimit(nowNs) ? RejectCode.BUSY : RejectCode.NONE;
     }
 
     void begin(final long chainId)

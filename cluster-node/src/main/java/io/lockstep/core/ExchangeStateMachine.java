@@ -238,10 +238,7 @@ public final class ExchangeStateMachine
         return beginChange() ? creations.createInstrument(definition) : outcome;
     }
 
-    /**
-     * Creates an account. The command is a duplicate if an identical account exists. Fee group 0 pays each instrument's
-     * own rates.
-     */
+    /** Creates an account; an identical one is a duplicate. Fee group 0 pays each instrument's own rates. */
     public CommandOutcome createAccount(final long accountId, final int feeGroupId)
     {
         return begin() ? creations.createAccount(accountId, feeGroupId, requester) : outcome;
@@ -288,10 +285,7 @@ public final class ExchangeStateMachine
         return begin() ? trailingStops.place(command) : outcome;
     }
 
-    /**
-     * Places an order list atomically. A resent command is a duplicate, and its outcome has the orders'
-     * current states.
-     */
+    /** Places an order list atomically. A resent command is a duplicate, and its outcome has the orders' states. */
     public CommandOutcome placeOrderList(final PlaceOrderList command)
     {
         return begin() ? orderLists.place(command) : outcome;
@@ -392,10 +386,7 @@ public final class ExchangeStateMachine
         }
     }
 
-    /**
-     * Changes an account's status or fee group, or cancels all of its orders. The outcome has the number of orders
-     * cancelled.
-     */
+    /** Changes an account's status or fee group, or cancels all its orders. The outcome has the number cancelled. */
     public CommandOutcome updateAccount(final AccountUpdate command)
     {
         final boolean isStop =
@@ -478,6 +469,17 @@ public final class ExchangeStateMachine
     public CommandOutcome setFillLimit(final int instrumentId, final int maxFills)
     {
         return beginChange() ? administration.setFillLimit(instrumentId, maxFills) : outcome;
+    }
+
+    /** Limits the settlement lag, above which new orders are rejected. The caller records the change. */
+    public CommandOutcome setLagLimit(final int maxLagSeconds)
+    {
+        return beginChange() ? administration.setLagLimit(maxLagSeconds) : outcome;
+    }
+
+    public SettlementLag settlementLag()
+    {
+        return state.lag;
     }
 
     /**

@@ -190,9 +190,10 @@ final class OrderCommandHandler
         {
             return RejectCode.STALE_REQUEST;
         }
-        if (state.isClosed())
+        final RejectCode ofExchange = state.checkTrading();
+        if (RejectCode.NONE != ofExchange)
         {
-            return RejectCode.EXCHANGE_CLOSED;
+            return ofExchange;
         }
         if (!account.isActive())
         {
@@ -460,9 +461,10 @@ final class OrderCommandHandler
         {
             return RejectCode.STALE_REQUEST;
         }
-        if (state.isClosed())
+        final RejectCode ofExchange = state.checkTrading();
+        if (RejectCode.NONE != ofExchange)
         {
-            return RejectCode.EXCHANGE_CLOSED;
+            return ofExchange;
         }
         if (!target.owner().isActive())
         {

@@ -136,9 +136,10 @@ final class QuoteHandler
 
     private RejectCode checkStates()
     {
-        if (state.isClosed())
+        final RejectCode ofExchange = state.checkTrading();
+        if (RejectCode.NONE != ofExchange)
         {
-            return RejectCode.EXCHANGE_CLOSED;
+            return ofExchange;
         }
         if (!owner().isActive())
         {

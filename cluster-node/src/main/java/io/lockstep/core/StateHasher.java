@@ -204,6 +204,18 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
+    public void onLagLimit(final int maxLagSeconds)
+    {
+        mix(67).mix(maxLagSeconds);
+    }
+
+    @Override
+    public void onUnsettled(final long eventSeq, final long timeNs)
+    {
+        mix(68).mix(eventSeq).mix(timeNs);
+    }
+
+    @Override
     public void onLeap(final long lagNs, final long endTimeNs)
     {
         mix(65).mix(lagNs).mix(endTimeNs);

@@ -117,6 +117,16 @@ public final class StateRestorer
         state.retention.leapEndNs = endTimeNs;
     }
 
+    public void lagLimit(final int maxLagSeconds)
+    {
+        state.lag.limitSeconds(maxLagSeconds);
+    }
+
+    public void unsettled(final long eventSeq, final long timeNs)
+    {
+        state.lag.add(eventSeq, timeNs);
+    }
+
     public void site(final SiteState site)
     {
         state.site.set(site);

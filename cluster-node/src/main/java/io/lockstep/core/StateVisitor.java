@@ -97,6 +97,12 @@ public interface StateVisitor
     /** Called after the site, while a leap of cluster time does not count for the retention of money commands. */
     void onLeap(long lagNs, long endTimeNs);
 
+    /** Called if the settlement lag has a limit. */
+    void onLagLimit(int maxLagSeconds);
+
+    /** Called after {@link #onLagLimit} for each sample of the unacknowledged events, oldest first. */
+    void onUnsettled(long eventSeq, long timeNs);
+
     /** Called in id order for each open approval. */
     void onApproval(Approval approval);
 

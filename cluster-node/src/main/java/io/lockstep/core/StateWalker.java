@@ -130,6 +130,7 @@ final class StateWalker
         {
             visitor.onLeap(state.retention.lagNs, state.retention.leapEndNs);
         }
+        state.lag.visit(visitor);
     }
 
     private void visitOrderLimits(final StateVisitor visitor)

@@ -62,6 +62,10 @@ final class NodeMetrics
         "Messages dropped because their proof of sender was missing, forged or replayed.", "reason");
     private static final Metric SESSIONS_WITHOUT_PROOF = LIST.gauge("lockstep_sessions_without_proof",
         "Open sessions without proof of sender. Any host that reaches the ingress port can send commands in them.");
+    private static final Metric SETTLEMENT_LAG = LIST.gauge("lockstep_settlement_lag_seconds",
+        "Age of the oldest event that no bridge has acknowledged. 0 while it has no limit.");
+    private static final Metric LAG_LIMIT = LIST.gauge("lockstep_settlement_lag_limit_seconds",
+        "The settlement lag above which new orders are rejected; 0 if there is no limit.");
     private static final Metric MESSAGE_LIMIT = LIST.gauge(
         "lockstep_message_limit", "Messages per second of each SBE key without its own limit; 0 if unlimited.");
     private static final Metric KEY_MESSAGES = LIST.gauge("lockstep_key_messages_per_second",
@@ -177,6 +181,8 @@ final class NodeMetrics
         scrape.add(CLOSED, status.closure().code());
         scrape.add(FENCED, status.isFenced());
         scrape.add(UNCONFIRMED_HOLDS, status.unconfirmedHoldCount());
+        scrape.add(SETTLEMENT_LAG, status.settlementLagNs() / 1e9);
+        scrape.add(LAG_LIMIT, status.lagLimitSeconds());
         addDefaults(scrape);
         addCounts(scrape, status.counters());
         addKeys(scrape, status.issuedPrincipals().activities());

@@ -370,6 +370,7 @@ public final class ExchangeClusteredService implements DeferringService
         counters.onClusterTime(core.nowNs());
         counters.onTick(timestamp, events.eventSeq(), events.chainHash());
         status.onSite(core.site(), core.unconfirmedHoldCount());
+        status.onSettlementLag(core.settlementLag().lagNs(core.nowNs()), core.settlementLag().limitSeconds());
         counters.stock(Stock.OPEN_ORDERS, core.openOrderCount());
         counters.stock(Stock.ACCOUNTS, core.balances().accountCount());
         counters.stock(Stock.BALANCES, core.balances().balanceCount());

@@ -367,6 +367,18 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
+    public void onLagLimit(final int maxLagSeconds)
+    {
+        assertTrue(maxLagSeconds > 0, "only a limit is visited");
+    }
+
+    @Override
+    public void onUnsettled(final long eventSeq, final long timeNs)
+    {
+        assertTrue(timeNs <= machine.nowNs(), "a sample is of the past");
+    }
+
+    @Override
     public void onLeap(final long lagNs, final long endTimeNs)
     {
         assertTrue(lagNs > 0 && endTimeNs <= machine.nowNs(), "a leap has ended");

@@ -90,6 +90,7 @@ class AccessTableTest
         DECIDE_APPROVAL         aGO    aGO     aO        aO
         SET_COMMAND_BAR         aGO    aGO     aO        aO
         SET_MESSAGE_LIMIT       aGO    aGO     aO        aO
+        SET_LAG_LIMIT           aGO    aGO     aO        aO
         STATE_HASH_REQUEST      aGO    aGO     aGO       aGO
         PUT_API_KEY             gaGO   gaGO    gaGO      gaGO
         REVOKE_API_KEY          gaGO   gaGO    gaGO      gaGO

@@ -172,7 +172,8 @@ final class AckSender extends StoppableLoop
         {
             age.received(received.eventSeq(), tail.eventTimeMs());
         }
-        if (null != lowest && lowest.eventSeq() > ackedEventSeq &&
+        // An ack is repeated, because a fail-over can lose it, and a lag limit would then stop an idle exchange.
+        if (null != lowest && lowest.eventSeq() >= Math.max(1, ackedEventSeq) &&
             lowest.chainId() == received.chainId() && lowest.eventSeq() <= received.eventSeq() &&
             client.settlementAck(lowest.eventSeq(), lowest.checkpoint().position()) >= 0)
         {

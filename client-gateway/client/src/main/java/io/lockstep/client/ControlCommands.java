@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.IdFloor;
+import io.lockstep.sbe.LagLimit;
 import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.client.ClaimRestoreEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
@@ -20,6 +21,7 @@ import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetLagLimitEncoder;
 import io.lockstep.sbe.client.SetMessageLimitEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
@@ -51,6 +53,7 @@ public abstract class ControlCommands extends ApiKeyCommands
     private final SetReferencePriceEncoder setReferencePrice = new SetReferencePriceEncoder();
     private final SetFillLimitEncoder setFillLimit = new SetFillLimitEncoder();
     private final SetMessageLimitEncoder setMessageLimit = new SetMessageLimitEncoder();
+    private final SetLagLimitEncoder setLagLimit = new SetLagLimitEncoder();
     private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
     private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
     private final SetApprovalRuleEncoder setApprovalRule = new SetApprovalRuleEncoder();
@@ -208,6 +211,23 @@ public abstract class ControlCommands extends ApiKeyCommands
 
         tracker.begin(setMessageLimit).messagesPerSecond(messagesPerSecond).keyName(keyName);
         return tracker.sendExclusive(setMessageLimit, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Has new orders rejected while settlement lags by more than this. Needs feature level 9.
+     *
+     * @param maxLagSeconds see {@link LagLimit}.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setLagLimit(final int maxLagSeconds)
+    {
+        if (!LagLimit.isValid(maxLagSeconds))
+        {
+            throw new IllegalArgumentException("maxLagSeconds must be " + LagLimit.RANGE + ": " + maxLagSeconds);
+        }
+
+        tracker.begin(setLagLimit).maxLagSeconds(maxLagSeconds);
+        return tracker.sendExclusive(setLagLimit, Conversation.ADMINISTRATION);
     }
 
     /**

@@ -86,6 +86,7 @@ class ArgumentsTest
             new Row("instrumentStatus must be given",
                 (c) -> c.createInstrument(instrument().instrumentStatus(InstrumentStatus.NULL_VAL))),
             new Row("eventSeq", (c) -> c.settlementAck(-1, 0)),
+            new Row("maxLagSeconds", (c) -> c.setLagLimit(59)),
             new Row("position", (c) -> c.settlementAck(1, -32)))
             .map(this::refusal);
     }

@@ -1,6 +1,7 @@
 package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.client.SetLagLimitDecoder;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.ApprovalChangedDecoder;
@@ -105,6 +106,12 @@ public final class AuditChanges
                 .with("accountId", event.accountId())
                 .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
                 .with("deadline", 0 == event.deadlineNs() ? null : TimeUnit.NANOSECONDS.toMillis(event.deadlineNs()));
+        }
+        if (SetLagLimitDecoder.TEMPLATE_ID == event.refTemplateId() &&
+            CommandAttributedDecoder.intervalNsNullValue() != event.intervalNs())
+        {
+            return new Change("LagLimitChanged")
+                .with("maxLagSeconds", TimeUnit.NANOSECONDS.toSeconds(event.intervalNs()));
         }
         if (CommandAttributedDecoder.messagesPerSecondNullValue() != event.messagesPerSecond())
         {

@@ -3,6 +3,7 @@ package io.lockstep.service.ingress;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.LagLimit;
 import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
@@ -68,6 +69,7 @@ import io.lockstep.sbe.client.SetFillLimitDecoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
+import io.lockstep.sbe.client.SetLagLimitDecoder;
 import io.lockstep.sbe.client.SetMakerProtectionDecoder;
 import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetMessageLimitDecoder;
@@ -385,6 +387,9 @@ public enum CommandKind
     SET_MESSAGE_LIMIT(administration(SetMessageLimitDecoder::new).level(MessageLimit.FEATURE_LEVEL)
         .decoded((in, message) -> in.limiter.set(message, in.settings))
         .sample((script) -> script.begin(new SetMessageLimitEncoder()).messagesPerSecond(1_000).keyName("scratch"))),
+    SET_LAG_LIMIT(administration(SetLagLimitDecoder::new).level(LagLimit.FEATURE_LEVEL)
+        .decoded((in, message) -> in.answer(in.settings.setLagLimit(message)))
+        .blankSample()),
     STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
         .deduplicated(NONE)
         .handler(CommandHandlers::takeStateHash)

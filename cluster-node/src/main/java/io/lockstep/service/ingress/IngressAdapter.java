@@ -374,6 +374,7 @@ public final class IngressAdapter
         beginWithoutMessage(logPosition);
         advanceTime(timestampNs);
         endCommand();
+        core.settlementLag().onTick(core.nowNs(), events.eventSeq(), events.ackedEventSeq());
         limiter.budgets().drain(timestampNs);
         replies.fence().onTick();
         replies.flush();

@@ -8,8 +8,11 @@ import io.lockstep.feature.Feature;
 import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.client.ClaimRestoreDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
+import io.lockstep.sbe.client.SetLagLimitDecoder;
 import io.lockstep.sbe.client.SetMakerProtectionDecoder;
 import io.lockstep.sbe.proof.RestoreToken;
+
+import java.util.concurrent.TimeUnit;
 
 /**
  * Records the commands that change state, but have no event of their own. Released consumers stop at a new template, so
@@ -32,7 +35,8 @@ final class SettingIngress
     {
         return switch (decoder.kind())
         {
-            case SET_MAKER_PROTECTION, CANCEL_ALL_AFTER, SET_COMMAND_BAR, CLAIM_RESTORE, SET_MESSAGE_LIMIT -> isOn();
+            case SET_MAKER_PROTECTION, CANCEL_ALL_AFTER, SET_COMMAND_BAR, CLAIM_RESTORE, SET_MESSAGE_LIMIT,
+                SET_LAG_LIMIT -> isOn();
             case SET_FEATURE_LEVEL ->
                 Feature.RECORDED_SETTINGS.isOn(AdminFields.knownLevel(decoder.read(setFeatureLevel).featureLevel()));
             default -> false;
@@ -70,6 +74,16 @@ final class SettingIngress
         if (isRecorded(outcome))
         {
             attribution.setting(Quantities.NULL_VALUE).featureLevel(core.featureLevel());
+        }
+        return outcome;
+    }
+
+    CommandOutcome setLagLimit(final SetLagLimitDecoder message)
+    {
+        final CommandOutcome outcome = core.setLagLimit(message.maxLagSeconds());
+        if (isRecorded(outcome))
+        {
+            attribution.setting(Quantities.NULL_VALUE).intervalNs(TimeUnit.SECONDS.toNanos(message.maxLagSeconds()));
         }
         return outcome;
     }

@@ -52,6 +52,7 @@ import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
+import io.lockstep.sbe.snapshot.LagLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
 import io.lockstep.sbe.snapshot.LeapRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
@@ -73,6 +74,7 @@ import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordDecoder;
+import io.lockstep.sbe.snapshot.UnsettledRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordDecoder;
 import io.lockstep.sbe.snapshot.VerdictRecordDecoder;
 import io.lockstep.service.codec.ApprovalCodec;
@@ -208,6 +210,9 @@ public final class SnapshotLoader implements FragmentHandler
             case UnconfirmedHoldRecordDecoder.TEMPLATE_ID -> onUnconfirmedHold(buffer, body);
             case SiteRecordDecoder.TEMPLATE_ID -> onSite(buffer, body);
             case LeapRecordDecoder.TEMPLATE_ID -> onLeap(buffer, body);
+            case LagLimitRecordDecoder.TEMPLATE_ID -> restore.lagLimit(new LagLimitRecordDecoder()
+                .wrap(buffer, body, messageHeader.blockLength(), messageHeader.version()).maxLagSeconds());
+            case UnsettledRecordDecoder.TEMPLATE_ID -> onUnsettled(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
             case MakerProtectionRecordDecoder.TEMPLATE_ID -> onMakerProtection(buffer, body);
@@ -556,6 +561,13 @@ public final class SnapshotLoader implements FragmentHandler
             new UnconfirmedHoldRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
         AsciiFields.get(buffer, body + UnconfirmedHoldRecordDecoder.transferIdEncodingOffset(), requestId);
         restore.unconfirmedHold(record.accountId(), requestId);
+    }
+
+    private void onUnsettled(final DirectBuffer buffer, final int body)
+    {
+        final UnsettledRecordDecoder record =
+            new UnsettledRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.unsettled(record.eventSeq(), record.timeNs());
     }
 
     private void onLeap(final DirectBuffer buffer, final int body)

@@ -54,6 +54,7 @@ import io.lockstep.sbe.snapshot.FeeRecordEncoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
+import io.lockstep.sbe.snapshot.LagLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordEncoder;
 import io.lockstep.sbe.snapshot.LeapRecordEncoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordEncoder;
@@ -75,6 +76,7 @@ import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRuleRecordEncoder;
 import io.lockstep.sbe.snapshot.UnconfirmedHoldRecordEncoder;
+import io.lockstep.sbe.snapshot.UnsettledRecordEncoder;
 import io.lockstep.sbe.snapshot.VarDataEncodingEncoder;
 import io.lockstep.sbe.snapshot.VerdictLogRecordEncoder;
 import io.lockstep.sbe.snapshot.VerdictRecordEncoder;
@@ -593,6 +595,25 @@ public final class SnapshotTaker implements StateVisitor
         new UnconfirmedHoldRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .accountId(accountId);
         AsciiFields.put(buffer(), body() + UnconfirmedHoldRecordEncoder.transferIdEncodingOffset(), transferId);
+        claim.commit();
+    }
+
+    @Override
+    public void onLagLimit(final int maxLagSeconds)
+    {
+        claim(LagLimitRecordEncoder.BLOCK_LENGTH);
+        new LagLimitRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .maxLagSeconds(maxLagSeconds);
+        claim.commit();
+    }
+
+    @Override
+    public void onUnsettled(final long eventSeq, final long timeNs)
+    {
+        claim(UnsettledRecordEncoder.BLOCK_LENGTH);
+        new UnsettledRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .eventSeq(eventSeq)
+            .timeNs(timeNs);
         claim.commit();
     }
 

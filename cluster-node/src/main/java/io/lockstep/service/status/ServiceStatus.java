@@ -38,6 +38,8 @@ public final class ServiceStatus
     private volatile boolean areKeysLocked;
     private volatile boolean isFenced;
     private volatile int unconfirmedHoldCount;
+    private volatile long settlementLagNs;
+    private volatile int lagLimitSeconds;
     private volatile ClosureReason closure = ClosureReason.NONE;
     private volatile boolean isStarted;
     private volatile boolean isMarkWanted;
@@ -98,6 +100,22 @@ public final class ServiceStatus
     public int unconfirmedHoldCount()
     {
         return unconfirmedHoldCount;
+    }
+
+    public void onSettlementLag(final long lagNs, final int limitSeconds)
+    {
+        settlementLagNs = lagNs;
+        lagLimitSeconds = limitSeconds;
+    }
+
+    public long settlementLagNs()
+    {
+        return settlementLagNs;
+    }
+
+    public int lagLimitSeconds()
+    {
+        return lagLimitSeconds;
     }
 
     public ClosureReason closure()

@@ -204,6 +204,18 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
+    public void onLagLimit(final int maxLagSeconds)
+    {
+        restore.lagLimit(maxLagSeconds);
+    }
+
+    @Override
+    public void onUnsettled(final long eventSeq, final long timeNs)
+    {
+        restore.unsettled(eventSeq, timeNs);
+    }
+
+    @Override
     public void onLeap(final long lagNs, final long endTimeNs)
     {
         restore.leap(lagNs, endTimeNs);

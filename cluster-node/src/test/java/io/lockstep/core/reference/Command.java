@@ -32,6 +32,7 @@ import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
+import io.lockstep.sbe.client.SetLagLimitEncoder;
 import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
@@ -202,6 +203,18 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
             .core((core, c) -> core.setFillLimit(c.instrumentId, c.maxFills))
             .model((model, c) -> model.administer(Subject.instrument(c.instrumentId),
                 () -> model.counts.setFillLimit(c.instrumentId, c.maxFills)))),
+        LAG_LIMIT(form(Integer.class)
+            .print((seconds) -> "lag-limit " + seconds)
+            .encode((wire, seconds) -> wire.end(wire.begin(new SetLagLimitEncoder()).maxLagSeconds(seconds)))
+            .core(ExchangeStateMachine::setLagLimit)
+            .model((model, seconds) -> model.administer(Subject.nothing(), () -> model.closure.lag.set(seconds)))),
+        SETTLED(form(Progress.class)
+            .coreText((target, c) ->
+            {
+                target.machine.settlementLag().onTick(target.machine.nowNs(), c.lastEventSeq, c.settledSeq);
+                return Answer.done().text();
+            })
+            .model((model, c) -> model.closure.lag.onTick(c.lastEventSeq, c.settledSeq))),
         MAKER_PROTECTION(form(NewProtection.class)
             .parse("protect", (words) -> new NewProtection(Long.parseLong(words[1]), parseInt(words[2]),
                 Long.parseLong(words[3]), TimeUnit.SECONDS.toNanos(Long.parseLong(words[4]))))
@@ -302,6 +315,11 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
     }
 
     public record Connection(long accountId, long connectionId)
+    {
+    }
+
+    /** What the service tells the core at a tick. */
+    record Progress(long lastEventSeq, long settledSeq)
     {
     }
 

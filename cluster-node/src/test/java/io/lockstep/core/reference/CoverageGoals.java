@@ -299,7 +299,8 @@ final class CoverageGoals
 
     private static void commands(final List<String> goals)
     {
-        for (final Command.Kind kind : Command.Kind.values())
+        // LagOracleTest covers these.
+        for (final Command.Kind kind : EnumSet.complementOf(EnumSet.of(Command.Kind.LAG_LIMIT, Command.Kind.SETTLED)))
         {
             goals.add(kind + " done");
         }

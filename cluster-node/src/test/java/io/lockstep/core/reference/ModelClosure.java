@@ -9,6 +9,7 @@ final class ModelClosure
     static final long MAX_ID_FLOOR = 1L << 52;
 
     final ModelSite site;
+    final ModelLag lag = new ModelLag();
     private final ModelOrders orders;
     private final ModelEvents events;
     ClosureReason reason = ClosureReason.NONE;
@@ -78,6 +79,12 @@ final class ModelClosure
     void checkOpen()
     {
         Refused.when(isClosed(), RejectCode.EXCHANGE_CLOSED);
+    }
+
+    void checkTrading()
+    {
+        checkOpen();
+        lag.check();
     }
 
     /** After a restore, a gateway can only stop things. */

@@ -301,7 +301,7 @@ final class ModelOrderHandler
             return Answer.duplicate(order);
         }
         Refused.when(isAhead || command.requestTimeNs <= order.requestTimeNs, RejectCode.STALE_REQUEST);
-        catalog.closure.checkOpen();
+        catalog.closure.checkTrading();
         Refused.when(AccountStatus.ACTIVE != order.account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
         Refused.when(
             !Combinations.takes(
@@ -410,7 +410,7 @@ final class ModelOrderHandler
         Refused.when(
             NULL_VALUE == requestTimeNs || isForgotten || requestTimeNs > nowNs + limits.maxRequestTimeAheadNs,
             RejectCode.STALE_REQUEST);
-        catalog.closure.checkOpen();
+        catalog.closure.checkTrading();
         Refused.when(AccountStatus.ACTIVE != account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
         rates.check(account.accountId, nowNs, orderCount);
     }

@@ -65,7 +65,7 @@ final class ModelQuotes
             old.stream().anyMatch(order -> order.requestTimeNs >= command.requestTimeNs), RejectCode.STALE_REQUEST);
         if (command.levelCount > 0)
         {
-            exchange.closure.checkOpen();
+            exchange.closure.checkTrading();
             Refused.when(AccountStatus.ACTIVE != account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
             Refused.when(
                 !Combinations.takes(instrument.status, typeIn(instrument), TimeInForce.GTC),

@@ -94,6 +94,7 @@ public final class ReferenceExchange
         nowNs = Math.max(nowNs, timestampNs);
         rates.timeNs = nowNs;
         approvals.nowNs = nowNs;
+        closure.lag.nowNs = nowNs;
         money.advanceTime(nowNs, timestampNs);
         desk.expire(nowNs);
         countdowns.end(nowNs);

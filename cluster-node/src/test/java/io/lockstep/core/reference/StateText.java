@@ -191,6 +191,18 @@ final class StateText implements StateVisitor
     }
 
     @Override
+    public void onLagLimit(final int maxLagSeconds)
+    {
+        add(new Line("LAG_LIMIT").with("seconds", maxLagSeconds));
+    }
+
+    @Override
+    public void onUnsettled(final long eventSeq, final long timeNs)
+    {
+        add(new Line("UNSETTLED").with("event", eventSeq).with("time", timeNs));
+    }
+
+    @Override
     public void onLeap(final long lagNs, final long endTimeNs)
     {
         add(new Line("LEAP").with("lag", lagNs).with("end", endTimeNs));
@@ -317,6 +329,7 @@ final class StateText implements StateVisitor
         {
             onLeap(exchange.money.leapedNs, exchange.money.leapEndNs);
         }
+        exchange.closure.lag.show(this);
     }
 
     private void showPending(final ReferenceExchange exchange)

@@ -73,6 +73,7 @@ enum CorrectionAction
     /** Its subject is the key's name. That is URL-encoded, because a principal's id may have a comma. */
     SET_MESSAGE_LIMIT((to, it) -> to.setMessageLimit(
         URLDecoder.decode(it.subject(), StandardCharsets.US_ASCII), it.integer("messagesPerSecond"))),
+    SET_LAG_LIMIT((to, it) -> to.setLagLimit(it.integer("maxLagSeconds"))),
     REPEAT_REJECT(CorrectionAction::repeatReject),
     DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),
     REVOKE_KEY((to, it) -> to.revokeApiKey(

@@ -2,6 +2,7 @@ package io.lockstep.settlement.loss;
 
 import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.client.SetLagLimitDecoder;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.ApprovalStatus;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -45,7 +47,7 @@ final class CorrectionPlanner
      */
     private static final List<CorrectionAction> LAST = List.of(CorrectionAction.SET_FEATURE_LEVEL,
         CorrectionAction.SET_MAKER_PROTECTION, CorrectionAction.SET_DEAD_MANS_SWITCH,
-        CorrectionAction.SET_MESSAGE_LIMIT);
+        CorrectionAction.SET_MESSAGE_LIMIT, CorrectionAction.SET_LAG_LIMIT);
 
     private final MarketNames names;
     private final long highestSharedOrderId;
@@ -161,6 +163,12 @@ final class CorrectionPlanner
         {
             return correction(event, CorrectionAction.SET_DEAD_MANS_SWITCH, it.accountId(), names.symbol(instrumentId),
                 "instrumentId", instrumentId, "deadlineNs", it.deadlineNs());
+        }
+        if (SetLagLimitDecoder.TEMPLATE_ID == it.refTemplateId() &&
+            CommandAttributedDecoder.intervalNsNullValue() != it.intervalNs())
+        {
+            return correction(event, CorrectionAction.SET_LAG_LIMIT, 0, "",
+                "maxLagSeconds", TimeUnit.NANOSECONDS.toSeconds(it.intervalNs()));
         }
         if (CommandAttributedDecoder.messagesPerSecondNullValue() != it.messagesPerSecond())
         {

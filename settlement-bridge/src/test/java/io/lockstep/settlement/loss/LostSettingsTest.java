@@ -7,11 +7,13 @@ import io.lockstep.core.command.CancelAllAfter;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.sbe.FeatureLevel;
+import io.lockstep.sbe.client.SetLagLimitEncoder;
 import io.lockstep.sbe.client.SetMessageLimitEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
+import io.lockstep.sbe.snapshot.LagLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.MessageBudgetRecordDecoder;
 import io.lockstep.service.SteppedExchange;
@@ -102,6 +104,11 @@ class LostSettingsTest
                 settings.put(
                     "switch " + it.accountId(), Math.round((it.deadlineNs() - restored.nowNs()) / (double)SECOND_NS));
             }
+            else if (LagLimitRecordDecoder.TEMPLATE_ID == header.templateId())
+            {
+                settings.put(
+                    "lag", (long)new LagLimitRecordDecoder().wrapAndApplyHeader(record, 0, header).maxLagSeconds());
+            }
             else if (MessageBudgetRecordDecoder.TEMPLATE_ID == header.templateId())
             {
                 final MessageBudgetRecordDecoder it =
@@ -148,6 +155,21 @@ class LostSettingsTest
             assertEquals(List.of(), restore.apply(restore.recordAll()));
 
             assertEquals(Map.of("messages ", 300L, "messages a,b", 200L), settings());
+        }
+    }
+
+    @Test
+    void shouldRestoreTheLastLagLimit() throws IOException
+    {
+        setUp(FeatureLevel.LATEST);
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+        List.of(600, 60, 59).forEach((seconds) -> original.send(buffer, 0, new SetLagLimitEncoder()
+            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).maxLagSeconds(seconds).limit()));
+        try (RestoreFixture restore = new RestoreFixture(directory, original, restored, 0))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            assertEquals(Map.of("lag", 60L), settings());
         }
     }
 

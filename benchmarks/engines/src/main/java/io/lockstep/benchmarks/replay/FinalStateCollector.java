@@ -262,6 +262,16 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
+    public void onLagLimit(final int maxLagSeconds)
+    {
+    }
+
+    @Override
+    public void onUnsettled(final long eventSeq, final long timeNs)
+    {
+    }
+
+    @Override
     public void onLeap(final long lagNs, final long endTimeNs)
     {
     }

@@ -23,6 +23,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FillLimit;
+import io.lockstep.sbe.LagLimit;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -62,6 +63,7 @@ public final class AdminChangeResource
         router.signed("POST", "/api/v1/admin/order-rates", Permission.ADMIN, this::setOrderRates);
         router.signed("POST", "/api/v1/admin/order-limits", Permission.ADMIN, this::setOrderLimits);
         router.signed("POST", "/api/v1/admin/fill-limit", Permission.ADMIN, this::setFillLimit);
+        router.signed("POST", "/api/v1/admin/lag-limit", Permission.ADMIN, this::setLagLimit);
         router.signed("POST", "/api/v1/admin/balance-adjustments", Permission.ADMIN, this::adjustBalance);
     }
 
@@ -276,6 +278,21 @@ public final class AdminChangeResource
                 limits.forEach(json::field);
                 return json.endObject();
             })
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> setLagLimit(final HttpCall call)
+    {
+        final int seconds = (int)call.params().mandatoryLong("maxLagSeconds", LagLimit.NONE, LagLimit.MAX_SECONDS);
+        call.params().requireAllRead();
+        if (!LagLimit.isValid(seconds))
+        {
+            throw ApiErrors.invalid("maxLagSeconds", "must be " + LagLimit.RANGE + ", not " + seconds);
+        }
+        final PlainCommand command =
+            new PlainCommand("SetLagLimit", OrderInfo.NONE, true, (client) -> client.setLagLimit(seconds));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome).field("maxLagSeconds", seconds).endObject())
             .thenAccept(call::reply);
     }
 

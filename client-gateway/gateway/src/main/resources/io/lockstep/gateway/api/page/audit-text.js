@@ -117,6 +117,8 @@ const SENTENCES = {
     `Gave ${keyName} the message limit of all SBE keys.` :
     `Set the message limit of ${keyName ?? 'all SBE keys'}: ` +
     `${messagesPerSecond > 0 ? `${messagesPerSecond} a second` : 'none'}.`),
+  LagLimitChanged: ({ maxLagSeconds }) => (
+    `Set the limit on settlement lag: ${maxLagSeconds > 0 ? `${maxLagSeconds} s` : 'none'}.`),
   FeatureLevelRaised: ({ featureLevel }) => `Raised the feature level to ${featureLevel}.`,
   CancelRequested: ({ orderId }) => `Cancelled order ${orderId}.`,
   SiteChanged: siteText,
