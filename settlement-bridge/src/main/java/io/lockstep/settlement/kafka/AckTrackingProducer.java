@@ -2,7 +2,6 @@ package io.lockstep.settlement.kafka;
 
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkStatus;
-import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -14,17 +13,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
  * Sends Kafka records and awaits their acknowledgements. One thread sends and waits; callbacks run on the producer's
- * thread.
+ * thread. The sending thread may pass a partition's records to another one, which encodes and compresses them.
  * <p>
  * The first record to a partition, and the first after a long idle period, is acknowledged before more are sent. The
  * reason: a broker has no sequence state for a new topic or an expired producer id, and would accept in-flight batches
@@ -51,8 +52,9 @@ final class AckTrackingProducer
     private final LongSupplier nanoClock;
     private final Map<String, List<Target>> targets = new HashMap<>();
     private final AtomicLong acked = new AtomicLong();
-    private final AtomicReference<Exception> failure = new AtomicReference<>();
-    private volatile long sent;
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    /** Includes the records that another thread has yet to send, so none is sent once all are acknowledged. */
+    private final AtomicLong sent = new AtomicLong();
     private volatile Thread waiter;
     /** Set when a send has failed, so that waiting for all acknowledgements is futile. */
     private volatile boolean isBroken;
@@ -62,7 +64,7 @@ final class AckTrackingProducer
     {
         private final AtomicInteger missing;
 
-        private Group(final int size)
+        Group(final int size)
         {
             missing = new AtomicInteger(size);
         }
@@ -105,7 +107,6 @@ final class AckTrackingProducer
         return target(partition.topic(), partition.partition()).nextOffset;
     }
 
-    /** Called for every record, so it avoids allocating a TopicPartition as the key. */
     private Target target(final String topic, final int partition)
     {
         final List<Target> ofTopic = targets.computeIfAbsent(topic, (name) -> new ArrayList<>());
@@ -119,39 +120,88 @@ final class AckTrackingProducer
     Group send(final List<ProducerRecord<byte[], byte[]>> records) throws Exception
     {
         final Group group = new Group(records.size());
-        long nowNs = nanoClock.getAsLong();
-        for (final ProducerRecord<byte[], byte[]> record : records)
+        int begin = 0;
+        for (int end = 1; end <= records.size(); end++)
         {
-            final Target target = target(record.topic(), record.partition());
-            final boolean isFirst = !target.isKnown || nowNs - target.sentNs > QUIET_NS;
-            target.isKnown = true;
-            target.sentNs = nowNs;
-            final long offset = target.nextOffset;
-            sent++;
-            target.nextOffset += ANY_OFFSET == offset ? 0 : 1;
-            send(record, (metadata, exception) -> onAck(metadata, exception, offset, group));
-            if (isFirst)
+            final ProducerRecord<byte[], byte[]> first = records.get(begin);
+            if (end == records.size() || !first.topic().equals(records.get(end).topic()) ||
+                !first.partition().equals(records.get(end).partition()))
             {
-                await();
-                nowNs = nanoClock.getAsLong();
+                send(first.topic(), first.partition(), records.subList(begin, end), (it) -> it, group, Runnable::run);
+                begin = end;
             }
-            checkFailure();
         }
         return group;
     }
 
-    private void send(final ProducerRecord<byte[], byte[]> record, final Callback ack) throws Exception
+    /**
+     * Sends a record for each item, all to one partition.
+     *
+     * @param items must not change until they are acknowledged.
+     * @param group counts these records already.
+     * @param lane runs its tasks in order. A partition may change its lane only while nothing is in flight.
+     */
+    <T> void send(
+        final String topic,
+        final int partition,
+        final List<T> items,
+        final Function<T, ProducerRecord<byte[], byte[]>> encoder,
+        final Group group,
+        final Executor lane) throws Exception
     {
-        try
+        if (items.isEmpty())
         {
-            producer.send(record, ack);
+            return;
         }
-        catch (final RuntimeException ex)
+        final Target target = target(topic, partition);
+        final long nowNs = nanoClock.getAsLong();
+        final int aloneCount = !target.isKnown || nowNs - target.sentNs > QUIET_NS ? 1 : 0;
+        target.isKnown = true;
+        target.sentNs = nowNs;
+        if (aloneCount > 0)
         {
-            // An earlier failure closed the producer; report that root cause instead.
-            checkFailure();
-            throw ex;
+            submit(target, items.subList(0, aloneCount), encoder, group, lane);
+            await();
         }
+        submit(target, items.subList(aloneCount, items.size()), encoder, group, lane);
+        checkFailure();
+    }
+
+    private <T> void submit(
+        final Target target,
+        final List<T> items,
+        final Function<T, ProducerRecord<byte[], byte[]>> encoder,
+        final Group group,
+        final Executor lane)
+    {
+        final long firstOffset = target.nextOffset;
+        target.nextOffset += ANY_OFFSET == firstOffset ? 0 : items.size();
+        sent.addAndGet(items.size());
+        lane.execute(() ->
+        {
+            int count = 0;
+            try
+            {
+                // After a failure, a later record would leave a gap.
+                while (count < items.size() && null == failure.get())
+                {
+                    final long offset = ANY_OFFSET == firstOffset ? ANY_OFFSET : firstOffset + count;
+                    producer.send(encoder.apply(items.get(count++)),
+                        (metadata, exception) -> onAck(metadata, exception, offset, group));
+                }
+            }
+            catch (final RuntimeException | Error ex)
+            {
+                // If an earlier failure closed the producer, that root cause stays.
+                failure.compareAndSet(null, ex);
+                isBroken = true;
+            }
+            if (null != failure.get())
+            {
+                sent.addAndGet(count - items.size());
+                LockSupport.unpark(waiter);
+            }
+        });
     }
 
     private void onAck(
@@ -170,7 +220,7 @@ final class AckTrackingProducer
         {
             failure.compareAndSet(null, misplaced(metadata, expectedOffset));
         }
-        final boolean isLast = acked.incrementAndGet() == sent;
+        final boolean isLast = acked.incrementAndGet() == sent.get();
         if (0 == group.missing.decrementAndGet() || isLast)
         {
             LockSupport.unpark(waiter);
@@ -195,7 +245,7 @@ final class AckTrackingProducer
     /** Blocks until every sent record is acknowledged. */
     void await() throws Exception
     {
-        await(() -> acked.get() == sent);
+        await(() -> acked.get() == sent.get());
     }
 
     /** Blocks until the group is acknowledged; later records may still be in flight. */
@@ -238,10 +288,14 @@ final class AckTrackingProducer
 
     private void checkFailure() throws Exception
     {
-        final Exception ex = failure.get();
+        final Throwable ex = failure.get();
+        if (ex instanceof Error error)
+        {
+            throw error;
+        }
         if (null != ex)
         {
-            throw ex;
+            throw (Exception)ex;
         }
     }
 
@@ -250,11 +304,11 @@ final class AckTrackingProducer
     {
         waiter = Thread.currentThread();
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (acked.get() != sent && !isBroken && System.nanoTime() - deadlineNs < 0)
+        while (acked.get() != sent.get() && !isBroken && System.nanoTime() - deadlineNs < 0)
         {
             LockSupport.parkNanos(STEP_NS);
         }
-        return acked.get() == sent;
+        return acked.get() == sent.get();
     }
 
     void close(final Duration timeout)

@@ -43,7 +43,7 @@ import java.util.zip.Deflater;
  * acknowledged. So the last record of engine.outputs is the sink's position, and records that the other topics hold
  * beyond that position are not written again. Within a session, the idempotent producer prevents loss, duplicates and
  * reordering. A new session fences earlier ones with the {@link WriterLease}, and resumes from the end offsets that
- * {@link EndOffsetResolver} finds. Single-threaded.
+ * {@link EndOffsetResolver} finds. Single-threaded, but see {@link BalanceRecordSender}.
  */
 public final class KafkaSink implements EventSink
 {
@@ -83,7 +83,6 @@ public final class KafkaSink implements EventSink
     private final String balanceTopic;
     private final EventView view = new EventView();
     private final ReferenceData referenceData = new ReferenceData();
-    private final BalanceEventEncoder json = new BalanceEventEncoder();
     private final List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
     private final TopicHalts halts;
     private final TopicTracker tracker;
@@ -98,6 +97,7 @@ public final class KafkaSink implements EventSink
     private TopicResumeState written;
     private TopicTailReader tails;
     private AckTrackingProducer sends;
+    private BalanceRecordSender legs;
     private String otherWriter;
     private SinkPosition held;
     /** A pending halt, to be thrown when the sink is next opened; or null. */
@@ -158,6 +158,7 @@ public final class KafkaSink implements EventSink
         isTracking = false;
         tails = new TopicTailReader(configuration);
         sends = new AckTrackingProducer(new KafkaProducer<>(producerSettings(configuration)), status);
+        legs = new BalanceRecordSender(balanceTopic, sends, configuration.kafkaEncodingThreads());
         return tryAcquireLease();
     }
 
@@ -281,6 +282,7 @@ public final class KafkaSink implements EventSink
             ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES,
             ProducerConfig.COMPRESSION_TYPE_CONFIG, configuration.kafkaCompression(),
             ProducerConfig.COMPRESSION_GZIP_LEVEL_CONFIG, Deflater.BEST_SPEED,
+            ProducerConfig.COMPRESSION_ZSTD_LEVEL_CONFIG, 1,
             ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
     }
@@ -319,7 +321,8 @@ public final class KafkaSink implements EventSink
         {
             while (next < batch.size() && balances.size() < MAX_CHUNKS_IN_FLIGHT)
             {
-                balances.add(sendBalances(chunk(batch, next)));
+                // For a single chunk, the wake-ups of other threads would cost more than they save.
+                balances.add(sendBalances(chunk(batch, next), batch.size() > CHUNK_EVENTS));
                 next += CHUNK_EVENTS;
             }
             sends.await(balances.remove());
@@ -342,9 +345,11 @@ public final class KafkaSink implements EventSink
         return batch.subList(begin, Math.min(begin + CHUNK_EVENTS, batch.size()));
     }
 
-    private AckTrackingProducer.Group sendBalances(final List<SettlementEvent> events) throws Exception
+    private AckTrackingProducer.Group sendBalances(final List<SettlementEvent> events, final boolean isParallel)
+        throws Exception
     {
         records.clear();
+        legs.clear();
         timestampMs = lease.stamp();
         for (final SettlementEvent event : events)
         {
@@ -355,7 +360,12 @@ public final class KafkaSink implements EventSink
             }
             LedgerLegs.forEach(view, this::addBalanceRecord);
         }
-        final AckTrackingProducer.Group sent = sends.send(records);
+        if (!records.isEmpty())
+        {
+            // Reference data is rare, and must precede its events in engine.outputs as the legs do.
+            sends.await(sends.send(records));
+        }
+        final AckTrackingProducer.Group sent = legs.send(timestampMs, chainIdText, isParallel);
         failPoints.accept(FailPoint.BALANCES_SENT);
         return sent;
     }
@@ -466,18 +476,11 @@ public final class KafkaSink implements EventSink
     {
         final byte[] key = key(leg.accountId());
         final int partition = TopicResumeState.partition(key);
-        if (written.hasLeg(partition, leg.eventSeq(), leg.leg()))
+        if (!written.hasLeg(partition, leg.eventSeq(), leg.leg()))
         {
-            return;
+            legs.add(partition, new BalanceRecordSender.Leg(
+                leg, key, referenceData.asset(leg.assetId()), BalanceEventEncoder.siteEpochOf(view), eventSeqText));
         }
-        final ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-            balanceTopic, partition, timestampMs, key,
-            json.encode(leg, referenceData.asset(leg.assetId()), BalanceEventEncoder.siteEpochOf(view)));
-        record.headers()
-            .add(RecordHeaders.EVENT_SEQ, eventSeqText)
-            .add(RecordHeaders.LEG, RecordHeaders.smallText(leg.leg()))
-            .add(RecordHeaders.CHAIN_ID, chainIdText);
-        records.add(record);
     }
 
     static byte[] key(final long id)
@@ -518,7 +521,8 @@ public final class KafkaSink implements EventSink
             }
             CloseHelper.quietClose(() -> sends.close(Duration.ZERO));
         }
-        CloseHelper.quietCloseAll(tails, watcher);
+        CloseHelper.quietCloseAll(legs, tails, watcher);
+        legs = null;
         watcher = null;
         sends = null;
         tails = null;

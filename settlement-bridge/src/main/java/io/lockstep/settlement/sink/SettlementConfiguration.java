@@ -3,6 +3,7 @@ package io.lockstep.settlement.sink;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.preflight.ProcessPlan;
+import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.settings.Setting;
@@ -40,6 +41,11 @@ public final class SettlementConfiguration
     public static final long KAFKA_RETENTION_DEFAULT_MS = 604_800_000;
 
     static final Settings KEYS = new Settings();
+
+    static
+    {
+        KEYS.addDefaults();
+    }
 
     private static final Setting<String> HTTP_HOST = KEYS.add(
         "http.host", Rule.host(), "127.0.0.1",
@@ -90,8 +96,11 @@ public final class SettlementConfiguration
         "kafka.batch.interval.ms", Rule.number(0, 10_000, "ms"), "0",
         "minimum interval between batches that are not full; a longer one trades latency for less load");
     private static final Setting<KafkaCodec> KAFKA_COMPRESSION = KEYS.add(
-        "kafka.compression", Rule.choice(KafkaCodec.class), "gzip",
+        ChangedDefault.KAFKA_COMPRESSION, Rule.choice(KafkaCodec.class),
         "codec of the records that are made from events; some clients need an extra library for any but gzip");
+    private static final Setting<Long> KAFKA_ENCODING_THREADS = KEYS.addOptional(
+        "kafka.encoding.threads", Rule.number(0, 4, "threads"), "0; from four cores on 2, and from eight 4",
+        "threads beside the sink's own that encode and compress large batches of balance.events");
     private static final Setting<List<Endpoint>> CQL_CONTACT =
         KEYS.add("cql.contact", Rule.endpoints(), "127.0.0.1:9042", "contact points of the CQL store");
     private static final StoreCredentials.Keys CQL_ACCESS = new StoreCredentials.Keys(KEYS, "cql");
@@ -344,6 +353,13 @@ public final class SettlementConfiguration
     public String kafkaCompression()
     {
         return values.get(KAFKA_COMPRESSION).name().toLowerCase(Locale.ROOT);
+    }
+
+    public int kafkaEncodingThreads()
+    {
+        final Long count = values.get(KAFKA_ENCODING_THREADS);
+        final int cores = Runtime.getRuntime().availableProcessors();
+        return null != count ? count.intValue() : cores >= 8 ? 4 : cores >= 4 ? 2 : 0;
     }
 
     public StoreCredentials cqlAccess()

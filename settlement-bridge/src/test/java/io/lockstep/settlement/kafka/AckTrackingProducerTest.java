@@ -8,6 +8,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +19,7 @@ import java.util.stream.IntStream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,6 +36,25 @@ class AckTrackingProducerTest
     {
         return IntStream.range(0, count)
             .mapToObj((i) -> new ProducerRecord<byte[], byte[]>("topic", 0, null, new byte[]{(byte)i})).toList();
+    }
+
+    @Test
+    void shouldCountRecordsThatAnotherThreadHasYetToSendAndSendNoneAfterAFailure() throws Exception
+    {
+        final MockProducer<byte[], byte[]> quick =
+            new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer());
+        final AckTrackingProducer tracked = new AckTrackingProducer(quick, new SinkStatus());
+        tracked.send(records(1));
+        final List<Runnable> lane = new ArrayList<>();
+        final AckTrackingProducer.Group group = new AckTrackingProducer.Group(5);
+        tracked.send("topic", 0, List.of(0, 9, 0), records(1)::get, group, lane::add);
+        tracked.send("topic", 0, List.of(0, 0), records(1)::get, group, lane::add);
+        assertFalse(tracked.drain(Duration.ZERO), "the lease must not be released yet");
+
+        lane.forEach(Runnable::run);
+
+        assertThrows(IndexOutOfBoundsException.class, () -> tracked.await(group));
+        assertEquals(2, quick.history().size());
     }
 
     private CompletableFuture<Void> send(final int count)

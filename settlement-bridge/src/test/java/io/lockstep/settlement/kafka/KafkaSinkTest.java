@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.List;
@@ -102,7 +103,8 @@ class KafkaSinkTest
 
     private static SettlementConfiguration configuration()
     {
-        return TestConfiguration.with("kafka.bootstrap", kafka.bootstrap());
+        // Batches of more than a chunk then use the threads, on any machine.
+        return TestConfiguration.with("kafka.bootstrap", kafka.bootstrap(), "kafka.encoding.threads", "3");
     }
 
     private static String named(final String topic)
@@ -159,6 +161,62 @@ class KafkaSinkTest
         assertExactlyOnce();
         assertEquals("gzip", KafkaSink.producerSettings(configuration()).get("compression.type"),
             "the only codec that needs neither a native nor an optional library");
+    }
+
+    @Test
+    void shouldKeepEachPartitionInOrderWhenBatchesChangeTheirThreads() throws Exception
+    {
+        events = EventStreamFixture.random(3, 6_000).events();
+        final SettlementConfiguration of08 = TestConfiguration.with(
+            "kafka.bootstrap", kafka.bootstrap(), "defaults", "0.8", "kafka.encoding.threads", "4");
+        assertEquals("lz4", KafkaSink.producerSettings(of08).get("compression.type"));
+        try (KafkaSink sink = new KafkaSink(of08, status, "test"))
+        {
+            sink.open();
+            for (int from = 0; from < events.size(); from += 1_500)
+            {
+                sink.write(events.subList(from, Math.min(events.size(), from + 1_490)));
+                if (from + 1_490 < events.size())
+                {
+                    sink.write(events.subList(from + 1_490, Math.min(events.size(), from + 1_500)));
+                }
+            }
+            assertTrue(encoderCount() > 1);
+        }
+        assertExactlyOnce();
+        await().until(() -> 0 == encoderCount());
+    }
+
+    private static long encoderCount()
+    {
+        return Thread.getAllStackTraces().keySet().stream()
+            .filter((thread) -> thread.getName().startsWith("sink-kafka-encoder")).count();
+    }
+
+    /** A folder in a file's place fails its write, as a full disk does. */
+    @Test
+    void shouldWriteAndStayHaltedWhileItsFilesCannotBeWritten(@TempDir final Path journal) throws Exception
+    {
+        final String topic = KafkaTopics.BALANCE_EVENTS;
+        for (final String name :
+            List.of("kafka-in-flight.dat", "kafka-topics.properties.part", "kafka-halt-" + topic + ".part"))
+        {
+            Files.createDirectories(journal.resolve(name).resolve("obstacle"));
+        }
+        try (KafkaSink sink = sinkWith(journal); Admin admin = KafkaClients.admin(configuration()))
+        {
+            writeFrom(sink, sink.open(), events.size());
+            assertExactlyOnce();
+            admin.deleteRecords(Map.of(new TopicPartition(named(topic), 0), RecordsToDelete.beforeOffset(1)))
+                .all().get();
+            assertTrue(awaitFailure(sink).endsWith("rebuild-topic " + topic));
+        }
+
+        final TopicHalts halts = new TopicHalts(journal);
+        assertTrue(halts.first().endsWith("rebuild-topic " + topic));
+        Files.delete(journal.resolve("kafka-halt-" + topic + ".part").resolve("obstacle"));
+        assertTrue(halts.save());
+        assertEquals(halts.first(), Files.readString(journal.resolve("kafka-halt-" + topic)));
     }
 
     @Test

@@ -148,8 +148,9 @@ class UpCommandTest
         assertEquals("fix.contradictions changes from reject to ignore", said.get(0));
         assertEquals("fix.unknown.chains changes from reject to ignore", said.get(1));
         assertEquals("ready.while.lagging changes from true to false", said.get(2));
-        assertEquals("start.creates.cluster changes from false to true", said.get(3));
-        assertTrue(said.get(4).startsWith("execution.ids stays event, because"), said.toString());
+        assertEquals("kafka.compression changes from lz4 to gzip", said.get(3));
+        assertEquals("start.creates.cluster changes from false to true", said.get(4));
+        assertTrue(said.get(5).startsWith("execution.ids stays event, because"), said.toString());
     }
 
     @Test
