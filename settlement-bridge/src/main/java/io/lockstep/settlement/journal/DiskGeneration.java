@@ -39,7 +39,7 @@ import java.util.zip.CRC32C;
  * | eventSeq 8 | endPosition 8 | chainId 8 | length 4 | CRC32C 4 | event bytes |
  * </pre>
  * Chronicle begins a file only when its clock enters a new cycle. To bound the files' size, its clock here counts
- * files. The count starts in 1970, so an earlier release, which uses the real time, can still append.
+ * files. The count starts in the past, so an earlier release, which uses the real time, can still append.
  * <p>
  * The files are sparse and memory-mapped, so a write to a full disk would raise SIGBUS. Their blocks are therefore
  * allocated ahead of the appender, by calls that can fail.
@@ -47,6 +47,11 @@ import java.util.zip.CRC32C;
 final class DiskGeneration implements Generation
 {
     private static final RollCycle CYCLES = RollCycles.TEN_MINUTELY;
+    /**
+     * How far the count trails the real time at most, and so the files of a generation at least. A new appender visits
+     * every cycle from the first file to the last, so a wider gap would stall the start after a rollback.
+     */
+    private static final int CYCLES_BEHIND = 20_000;
     private static final int HEADER_LENGTH = 32;
     private static final int POSITION_OFFSET = 8;
     private static final int CHAIN_ID_OFFSET = 16;
@@ -189,7 +194,7 @@ final class DiskGeneration implements Generation
         {
             makeRoom();
             open = null;
-            cycle++;
+            cycle = Math.max(cycle + 1, (int)(clock.time() / CYCLES.lengthInMillis()) - CYCLES_BEHIND);
         }
         else if (open.allocatedBytes - open.writtenBytes < MIN_AHEAD_BYTES)
         {

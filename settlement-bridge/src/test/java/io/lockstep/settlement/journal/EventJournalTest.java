@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -401,6 +403,26 @@ class EventJournalTest
         {
             append(journal, MANY.subList(0, 20_000));
             assertTrue(files() <= 2 && journal.firstEventSeq() > 1);
+        }
+    }
+
+    /** Chronicle's appender visits every cycle from the first file to the last, which release 0.7.0 names after now. */
+    @Test
+    void shouldNameItsFilesAfterTheRecentPast() throws IOException
+    {
+        try (EventJournal journal = open(Long.MAX_VALUE))
+        {
+            append(journal, MANY.subList(0, 20_000));
+            assertEquals(1, journal.firstEventSeq());
+        }
+        final LocalDate today = LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(nowMs));
+        try (Stream<Path> files = Files.walk(directory))
+        {
+            final List<LocalDate> days = files.map((file) -> file.getFileName().toString())
+                .filter((name) -> name.endsWith(".cq4"))
+                .map((name) -> LocalDate.parse(name.substring(0, 8), DateTimeFormatter.BASIC_ISO_DATE)).toList();
+            assertTrue(days.size() > 1);
+            days.forEach((day) -> assertTrue(day.isAfter(today.minusYears(1)) && day.isBefore(today), day.toString()));
         }
     }
 
