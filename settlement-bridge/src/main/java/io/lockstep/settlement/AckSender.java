@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongBinaryOperator;
 
 /**
  * Sends the cluster a settlement ack about once a second: the highest event that every sink would still hold after a
@@ -128,7 +129,7 @@ final class AckSender extends StoppableLoop
             {
                 nextNs = System.nanoTime() + ACK_INTERVAL_NS;
                 forgetRecordedLoss();
-                acknowledge(client);
+                acknowledge(client::settlementAck);
             }
             if (0 == work)
             {
@@ -158,7 +159,8 @@ final class AckSender extends StoppableLoop
             .map(SinkPosition::checkpoint).distinct().map((last) -> SeenHistory.of(last, last)).toList();
     }
 
-    private void acknowledge(final ExchangeClient client)
+    /** @param sender as {@link ExchangeClient#settlementAck}. */
+    void acknowledge(final LongBinaryOperator sender)
     {
         final SinkPosition lowest = JournalingAgent.lowestSynced(sinks);
         final SinkPosition received = tail.position();
@@ -172,13 +174,14 @@ final class AckSender extends StoppableLoop
         {
             age.received(received.eventSeq(), tail.eventTimeMs());
         }
-        // An ack is repeated, because a fail-over can lose it, and a lag limit would then stop an idle exchange.
-        if (null != lowest && lowest.eventSeq() >= Math.max(1, ackedEventSeq) &&
+        // A fail-over can lose an ack, and a restore all recent ones. A lag limit would then stop the exchange, so
+        // the position is always sent. The nodes ignore one that is not above theirs.
+        if (null != lowest && lowest.eventSeq() > 0 &&
             lowest.chainId() == received.chainId() && lowest.eventSeq() <= received.eventSeq() &&
-            client.settlementAck(lowest.eventSeq(), lowest.checkpoint().position()) >= 0)
+            sender.applyAsLong(lowest.eventSeq(), lowest.checkpoint().position()) >= 0)
         {
             age.acknowledged(lowest.eventSeq());
-            ackedEventSeq = lowest.eventSeq();
+            ackedEventSeq = Math.max(ackedEventSeq, lowest.eventSeq());
         }
     }
 }
