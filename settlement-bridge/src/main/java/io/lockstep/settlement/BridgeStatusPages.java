@@ -117,6 +117,7 @@ final class BridgeStatusPages
                 {
                     generator.writeStringField("store", sink.status().product());
                 }
+                writeGroups(generator, sink.status().groups());
                 generator.writeEndObject();
             }
             if (null != operations)
@@ -133,6 +134,27 @@ final class BridgeStatusPages
             generator.writeEndObject();
         }
         return out.toString();
+    }
+
+    private static void writeGroups(final JsonGenerator generator, final List<SinkStatus.Group> groups)
+        throws IOException
+    {
+        if (groups.isEmpty())
+        {
+            return;
+        }
+        generator.writeObjectFieldStart("tables");
+        for (final SinkStatus.Group group : groups)
+        {
+            generator.writeObjectFieldStart(group.name());
+            generator.writeNumberField("eventSeq", group.eventSeq());
+            generator.writeStringField("state", group.state().name());
+            generator.writeStringField("error", group.error());
+            generator.writeNumberField("haltedEventSeq", group.haltedEventSeq());
+            generator.writeBooleanField("filling", group.isFilling());
+            generator.writeEndObject();
+        }
+        generator.writeEndObject();
     }
 
     /** Returns the age of the store's last event: 0 when the sink has caught up, -1 if unknown. */

@@ -9,7 +9,7 @@ import io.lockstep.settlement.source.SettlementEvent;
 import java.util.List;
 
 /** An event source backed by a list, which starts at event 1 and may grow while it is read. */
-record ListedEvents(List<SettlementEvent> events) implements EventSource
+public record ListedEvents(List<SettlementEvent> events) implements EventSource
 {
     @Override
     public Tail open(final long chainId, final Checkpoint checkpoint, final EventHandler handler)

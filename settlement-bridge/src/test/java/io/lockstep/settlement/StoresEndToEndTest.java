@@ -5,6 +5,7 @@ import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.kafka.EmbeddedKafka;
 import io.lockstep.settlement.kafka.KafkaSink;
+import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkCommands;
@@ -68,6 +69,18 @@ class StoresEndToEndTest
         public String name()
         {
             return sink.name();
+        }
+
+        @Override
+        public void rereadFrom(final EventFeed feed)
+        {
+            sink.rereadFrom(feed);
+        }
+
+        @Override
+        public boolean hasProjections()
+        {
+            return sink.hasProjections();
         }
 
         @Override

@@ -59,7 +59,7 @@ final class AuditRowBuilder
         final long bucket = batch.eventSeq() / RowMapper.ROWS_PER_BUCKET;
         batch.fill(table, accountId, bucket);
 
-        return batch.add(table)
+        return batch.add(table, accountId)
             .set("user_id", accountId)
             .set("bucket", bucket)
             .set("event_seq", batch.eventSeq())

@@ -1,13 +1,13 @@
 package io.lockstep.settlement.cql;
 
-import io.lockstep.client.event.EventView;
-import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.settlement.sink.TableGroup;
 
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Tracks the coverage of a group of tables: the range of events for which the group is complete. Rows of earlier events
- * are missing if an older release wrote the store, or if the configuration omitted the group. Single-threaded.
+ * are missing if an older release wrote the store, or if the configuration omitted the group. Thread-safe.
  */
 public final class CoverageTracker
 {
@@ -28,7 +28,6 @@ public final class CoverageTracker
      */
     public static final String LEDGER = "ledger";
 
-    private final EventView view = new EventView();
     private final String id;
     private final KeyRange range;
     private long sinceSeq;
@@ -38,6 +37,38 @@ public final class CoverageTracker
     {
         this.id = id;
         this.range = range;
+    }
+
+    /** Returns the ids of a group's rows in history_progress. */
+    public static List<String> idsOf(final TableGroup group)
+    {
+        return switch (group)
+        {
+            case TRADES, REFERENCE -> List.of();
+            case LEDGER -> List.of(LEDGER);
+            case RECORDS -> List.of(AUDIT);
+            case ORDERS -> List.of(HISTORY, ORDERS);
+            case STATISTICS -> List.of(SUMS);
+        };
+    }
+
+    /** Returns whether a store needs no such row, because every release writes the tables unless they are omitted. */
+    static boolean isImplied(final String id)
+    {
+        return ORDERS.equals(id) || LEDGER.equals(id);
+    }
+
+    /** Returns whether the tables were switched off before this event, and so must be filled from the first one. */
+    static boolean hasEnded(final String id, final StoreProgress progress, final long eventSeq)
+    {
+        final List<com.datastax.oss.driver.api.core.cql.Row> rows = progress.coverage(id);
+        if (rows.isEmpty())
+        {
+            // The tables of these ids start at the upgrade that adds them, until an operator resets the sink.
+            return 0 != eventSeq && !isImplied(id) && !List.of(HISTORY, AUDIT, SUMS).contains(id);
+        }
+        return 0 != eventSeq && rows.stream().allMatch((row) -> row.getLong("event_seq") < eventSeq ||
+            isImplied(id) && row.getLong("since_seq") > row.getLong("event_seq"));
     }
 
     String id()
@@ -50,7 +81,7 @@ public final class CoverageTracker
      *
      * @param eventSeq the sink's position.
      */
-    void open(final StoreProgress progress, final long eventSeq)
+    synchronized void open(final StoreProgress progress, final long eventSeq)
     {
         sinceSeq = eventSeq + 1;
         sinceAt = null;
@@ -71,23 +102,23 @@ public final class CoverageTracker
      * reset rewinds the sink to an earlier event, the start moves back to that event, because writing continues from
      * there without gaps.
      */
-    void begin(final SettlementEvent event)
+    synchronized void begin(final long eventSeq, final Instant time)
     {
-        if (null == sinceAt || event.eventSeq() < sinceSeq)
+        if (null == sinceAt || eventSeq < sinceSeq)
         {
-            sinceSeq = Math.min(sinceSeq, event.eventSeq());
-            sinceAt = RowBatch.timeOf(view.wrap(event.buffer(), 0).header().clusterTimeNs());
+            sinceSeq = Math.min(sinceSeq, eventSeq);
+            sinceAt = time;
         }
     }
 
     /** Returns the time after which the tables are complete. */
-    Instant wholeAfter()
+    synchronized Instant wholeAfter()
     {
         return 1 == sinceSeq ? Instant.MIN : sinceAt;
     }
 
     /** Returns the history_progress row to write once all events up to {@code eventSeq} are stored. */
-    Row row(final long eventSeq)
+    synchronized Row row(final long eventSeq)
     {
         return row(range.rowId(id), sinceSeq, sinceAt, eventSeq);
     }

@@ -7,6 +7,8 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -38,6 +40,16 @@ final class CqlLeaseTable implements LeaseTable
     public Writer peek(final String id)
     {
         return read(id, ConsistencyLevel.LOCAL_ONE);
+    }
+
+    /** As {@link #peek}, for all leases in one query. */
+    Map<String, Writer> peekAll()
+    {
+        final Map<String, Writer> writers = new HashMap<>();
+        PagedRowReader.all(session, SimpleStatement.newInstance("SELECT id, epoch, owner FROM " + table)
+            .setIdempotent(true).setConsistencyLevel(ConsistencyLevel.LOCAL_ONE))
+            .forEach((row) -> writers.put(row.getString(0), new Writer(row.getLong(1), row.getString(2))));
+        return writers;
     }
 
     private Writer read(final String id, final ConsistencyLevel level)

@@ -5,7 +5,7 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.client.Checkpoint;
-import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
@@ -17,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,13 +27,13 @@ import java.util.function.Function;
  * Writes events to the CQL store idempotently: each row's key, values and write timestamp derive from its event, so a
  * rewrite changes nothing. settlement_progress advances once all rows of a batch are acknowledged.
  * <p>
- * The caller's thread writes trades and balances first, with their own progress row. The events then enter a backlog,
- * from which a second thread writes the other tables in larger batches. So indexes and statistics do not delay a trade
- * unless the backlog is full.
+ * The caller's thread writes trades and balances, and never waits for another table. Each other group of tables is a
+ * {@link Projection} with a position of its own, which a {@link ProjectionScheduler} feeds from the journal. The
+ * progress row {@link #MAIN} holds the lowest of these positions.
  * <p>
  * A store node that crashes may lose writes that it acknowledged but had not fsynced. So the progress row {@link
  * #SYNCED} trails a few seconds behind, at the position that every node has fsynced. When a node leaves or returns,
- * a third thread rewrites the events after that row. The sink reopens and resumes from that row only if no replica is
+ * further threads rewrite the events after that row. The sink reopens and resumes from that row only if no replica is
  * left, or if the rewrite fails. Called by one thread.
  */
 public final class CqlSink implements EventSink
@@ -40,9 +41,11 @@ public final class CqlSink implements EventSink
     /** Points at which a test can inject a failure. */
     public enum FailPoint
     {
-        /** All rows of a batch are durable, but its progress row is not written yet. */
+        /** A batch's trades and balances are durable, but their progress row is not written yet. */
+        TRADES_DURABLE,
+        /** The other rows of a batch are durable, but its progress row is not written yet. */
         ROWS_DURABLE,
-        /** The progress row is durable, but the listener has not been notified yet. */
+        /** The progress row is durable, but the status does not show it yet. */
         PROGRESS_DURABLE
     }
 
@@ -55,45 +58,52 @@ public final class CqlSink implements EventSink
     /** Key of the progress row of settled_trades and balances. */
     public static final String TRADES = "trades";
 
+    /** Key of the progress row of settled_trades and balances that survives a crash of the store. */
+    static final String TRADES_SYNCED = "trades synced";
+
     private static final Logger LOG = LoggerFactory.getLogger(CqlSink.class);
     private static final int MAX_TRADE_REQUESTS = 128;
-    /** Shared among all shards; about one minute of events at 1,000 orders/s. */
-    private static final long MAX_BACKLOG_BYTES = 32 << 20;
-    /**
-     * An acknowledged write is on disk after this many commit log sync periods, because a store blocks writes when its
-     * fsync is late. ScyllaDB blocks them after two periods.
-     */
-    private static final long SYNC_PERIODS = 3;
+    /** The other tables yield once the trades have been a full batch behind for this long. */
+    private static final long LATE_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long WRITE_POLL_MS = 20;
 
     private final SettlementConfiguration configuration;
     private final SinkStatus status;
+    private final String owner;
     private final Consumer<FailPoint> failPoints;
     private final Function<CqlSession, NodeWatcher> watchers;
     private final CqlWriterLease fence;
     private final KeyRange range;
     private final TradeRowBuilder trades;
+    private EventFeed feed;
     private CqlSession session;
     private StatementRunner runner;
     private RowStatementBinder statements;
-    private BacklogRowBuilder backlogRows;
-    private EventBacklog backlog;
-    private BacklogWriter writer;
+    private ShardStore store;
     private NodeWatcher nodes;
+    private ProjectionScheduler projections;
+    /** Null while another bridge writes the trades. */
+    private MainWriter main;
     private TableWatcher tables;
     private String otherWriter;
     private boolean hasChain;
-    private SyncedPositionTracker synced;
-    private EventJournal journal;
+    /** The fsynced position of the trades. */
+    private SyncedPositionTracker tradesSynced;
+    /** The fsynced position of all tables. */
+    private SinkPosition synced;
+    private long storedSyncedSeq;
     private UnsyncedEventRewriter rewriter;
     private long openedSeq;
+    private long onTimeNs;
+    private boolean wasBehind;
     /** The last event whose trade and balances are acknowledged. */
-    private SinkPosition appended;
+    private volatile Mark appended;
     /** The count of node changes for which a rewrite has begun. */
     private long noticedChangeCount;
-    /** The count of node changes for which the rewrite has ended. */
+    /** The count of node changes for which the rewrite of the trades has ended. */
     private volatile long repairedChangeCount;
-    private volatile SinkPosition held;
-    private volatile Listener listener;
+    /** The count of node changes after which "main" has been written again. */
+    private long mainChangeCount;
 
     /** Creates a sink for an unsharded store. */
     public CqlSink(final SettlementConfiguration configuration, final SinkStatus status, final String owner)
@@ -128,6 +138,7 @@ public final class CqlSink implements EventSink
         final Function<CqlSession, NodeWatcher> watchers)
     {
         this.watchers = watchers;
+        this.owner = owner;
         this.range = range;
         this.trades = new TradeRowBuilder(System::currentTimeMillis, range);
         this.failPoints = failPoints;
@@ -143,10 +154,17 @@ public final class CqlSink implements EventSink
         return 1 == range.number() ? "cql" : "cql-" + range.number();
     }
 
+    /** Without a feed, {@link #append} writes all tables on the caller's thread. */
     @Override
-    public void rereadFrom(final EventJournal events)
+    public void rereadFrom(final EventFeed events)
     {
-        journal = events;
+        feed = events;
+    }
+
+    @Override
+    public boolean hasProjections()
+    {
+        return true;
     }
 
     @Override
@@ -179,74 +197,105 @@ public final class CqlSink implements EventSink
         return otherWriter;
     }
 
+    /** Returns the position of the trades. That of all tables is in the status. */
     @Override
     public SinkPosition tryAcquireLease()
     {
-        closeWriter();
-        // Start watching for node restarts before the position is read. Otherwise a crash between the two steps would
-        // go undetected.
-        nodes = watchers.apply(session);
-        noticedChangeCount = 0;
-        repairedChangeCount = 0;
-        otherWriter = fence.take(new CqlLeaseTable(session, configuration.cqlKeyspace()));
-        runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::poll);
-        final StoreProgress progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
-        synced = new SyncedPositionTracker(
-            progress.onDisk(), SYNC_PERIODS * TimeUnit.MILLISECONDS.toNanos(configuration.cqlSyncPeriodMs()));
-        held = progress.acknowledged(nodes.current().name());
-        appended = held;
-        openedSeq = held.eventSeq();
-        hasChain = 0 != held.chainId();
-        status.trades(held.eventSeq());
-        if (null == otherWriter)
-        {
-            startWriter(progress);
-        }
-        return held;
-    }
-
-    private void startWriter(final StoreProgress progress)
-    {
-        tables = new TableWatcher(new WitnessStore(session, configuration, range));
-        tables.open(held.eventSeq(), progress.furthestSeq());
-        statements.watchWith(tables);
-        final RowReader store = new CqlRowReader(session, configuration.cqlKeyspace());
-        backlog = new EventBacklog(
-            MAX_BACKLOG_BYTES / range.count(), configuration.batchMaxEvents(),
-            TimeUnit.MILLISECONDS.toNanos(configuration.cqlBatchIntervalMs()));
-        final BacklogWriter started = new BacklogWriter(
-            "sink-" + name() + "-backlog", backlog,
-            new StatementRunner(session, status, configuration.cqlMaxInFlight(), nodes::poll), new Backlog());
-        final long inheritedSeq = progress.furthestSeq();
-        backlogRows = new BacklogRowBuilder(configuration, range, statements.copy(), (keys) ->
-        {
-            if (!keys.isEmpty())
-            {
-                started.awaitEarlierRows();
-                awaitRewrite(inheritedSeq);
-            }
-            return store.read(keys);
-        });
-        backlogRows.open(progress, held.eventSeq()).forEach(session::execute);
-        rewriter = new UnsyncedEventRewriter(
-            "sink-" + name() + "-rewrite", journal, configuration.batchMaxEvents(), this::newRewriteTarget);
-        rewriter.onStored(held.eventSeq());
-        rewriter.start();
-        writer = started;
-        writer.start();
-    }
-
-    /** No {@link UnsyncedRowCache} has the rows of an earlier writer, so they are read only after their rewrite. */
-    private void awaitRewrite(final long inheritedSeq)
-    {
         try
         {
-            rewriter.await(inheritedSeq);
+            return configuration.cqlOwnGroups().isEmpty() ? competeForTrades() : followTrades();
         }
         catch (final InterruptedException ex)
         {
             throw new IllegalStateException("the sink is closed", ex);
         }
+    }
+
+    private SinkPosition competeForTrades() throws InterruptedException
+    {
+        closeWriter();
+        watchNodes();
+        otherWriter = fence.take(new CqlLeaseTable(session, configuration.cqlKeyspace()));
+        final StoreProgress progress = readProgress();
+        if (null == otherWriter)
+        {
+            startWriter(progress);
+        }
+        startProjections(progress);
+        return appended.position();
+    }
+
+    /** A bridge with groups of its own never writes the trades, so that those stay away from its load. */
+    private SinkPosition followTrades() throws InterruptedException
+    {
+        if (null == projections)
+        {
+            watchNodes();
+        }
+        final LeaseTable.Writer writer =
+            new CqlLeaseTable(session, configuration.cqlKeyspace()).peek(range.rowId(MAIN));
+        otherWriter = writer.isNobody() ? CqlWriterLease.NOBODY : writer.owner();
+        final StoreProgress progress = readProgress();
+        if (null == projections)
+        {
+            startProjections(progress);
+        }
+        else
+        {
+            supervise(nodes.poll(), progress);
+        }
+        return appended.position();
+    }
+
+    /** Call this before any position is read. Otherwise a crash between the two steps would go undetected. */
+    private void watchNodes()
+    {
+        nodes = watchers.apply(session);
+        noticedChangeCount = 0;
+        repairedChangeCount = 0;
+        mainChangeCount = 0;
+        store = new ShardStore(name(), session, configuration, range, statements, nodes, feed);
+        runner = new StatementRunner(session, status, MAX_TRADE_REQUESTS, nodes::poll);
+    }
+
+    private StoreProgress readProgress()
+    {
+        final StoreProgress progress = store.progress();
+        final String name = nodes.current().name();
+        synced = progress.onDisk();
+        storedSyncedSeq = synced.eventSeq();
+        appended = new Mark(progress.trades(name), 0);
+        status.trades(appended.eventSeq());
+        status.position(progress.acknowledged(name));
+        return progress;
+    }
+
+    private void startWriter(final StoreProgress progress)
+    {
+        tradesSynced = new SyncedPositionTracker(progress.tradesOnDisk(), store.syncDelayNs());
+        openedSeq = appended.eventSeq();
+        onTimeNs = System.nanoTime();
+        hasChain = 0 != appended.position().chainId();
+        main = new MainWriter(status.position(), progress.mainSeq());
+        tables = new TableWatcher(new WitnessStore(session, configuration, range));
+        tables.open(main.held.eventSeq(), progress.furthestSeq());
+        tables.onSending(appended.eventSeq());
+        statements.watchedBy(tables);
+        rewriter = new UnsyncedEventRewriter("sink-" + name() + "-rewrite", null == feed ? null : feed.journal(),
+            configuration.batchMaxEvents(), this::newRewriteTarget);
+        rewriter.onStored(appended.eventSeq());
+        rewriter.start();
+    }
+
+    private void startProjections(final StoreProgress progress) throws InterruptedException
+    {
+        projections = new ProjectionScheduler(store, owner, main, tables, runner, failPoints);
+        if (null != main)
+        {
+            main.groups = projections;
+        }
+        projections.open(progress);
+        supervise(nodes.current(), progress);
     }
 
     private UnsyncedEventRewriter.Target newRewriteTarget()
@@ -255,42 +304,113 @@ public final class CqlSink implements EventSink
             new StatementRunner(session, status, Math.max(1, configuration.cqlMaxInFlight() / 2), nodes::poll);
         final RowStatementBinder binder = statements.copy();
         final TradeRowBuilder tradeRows = new TradeRowBuilder(System::currentTimeMillis, range);
-        final BacklogRowBuilder otherRows =
-            new BacklogRowBuilder(configuration, range, binder, new CqlRowReader(session, configuration.cqlKeyspace()));
-        return (batch) ->
+        return (batch, isLast) ->
         {
             fence.renew();
             binder.send(tradeRows.map(batch), RowBatch.timeOfLast(batch), Instant.now(), to::send);
-            otherRows.resend(batch, backlogRows, to);
             to.await();
         };
     }
 
-    /** Runs on the backlog's thread. */
-    private final class Backlog implements BacklogWriter.Target
+    /** Keeps the progress row "main", and the sink's status, at the lowest position of all groups. Thread-safe. */
+    private final class MainWriter implements ProjectionScheduler.TradeWriter
     {
-        @Override
-        public void sendRows(final List<SettlementEvent> batch, final StatementRunner to) throws InterruptedException
+        private final NodeWatcher watcher = nodes;
+        private final RowStatementBinder binder = statements.copy();
+        private volatile ProjectionScheduler groups;
+        private volatile SinkPosition held;
+        /** The highest event that the row may hold. */
+        private volatile long storedSeq;
+        private volatile RuntimeException failure;
+
+        private MainWriter(final SinkPosition held, final long storedSeq)
         {
-            backlogRows.send(batch, to);
+            this.held = held;
+            this.storedSeq = storedSeq;
         }
 
         @Override
-        public Statement<?> progress(final SettlementEvent last)
+        public void renew()
         {
-            failPoints.accept(FailPoint.ROWS_DURABLE);
-            // Another bridge may have wiped the store meanwhile; progress must then not claim the deleted rows.
             fence.renew();
-            return progressStatement(range.rowId(MAIN), SinkPosition.after(last));
         }
 
         @Override
-        public void onProgress(final SettlementEvent last, final int events)
+        public void sendMain(final StatementRunner to) throws InterruptedException
         {
-            failPoints.accept(FailPoint.PROGRESS_DURABLE);
-            held = SinkPosition.after(last);
-            rewriter.onStored(last.eventSeq());
-            listener.onDurable(last, events);
+            send(to, false);
+        }
+
+        private void send(final StatementRunner to, final boolean isForced) throws InterruptedException
+        {
+            // The nodes come first: a group gives up its lost rows before their loss counts as repaired.
+            final NodeWatcher.Nodes now = watcher.current();
+            final String name = isRepaired(now.changeCount()) ? now.name() : StoreProgress.REWRITING;
+            final Mark mark = lowest();
+            if (mark.eventSeq() > held.eventSeq() || isForced && 0 != mark.eventSeq())
+            {
+                to.send(binder.bind(RowMapper.progress(range.rowId(MAIN), mark.position(), name, Instant.now())),
+                    () -> onStored(mark));
+            }
+        }
+
+        private boolean isRepaired(final long changeCount)
+        {
+            return changeCount == repairedChangeCount && changeCount == groups.repairedChangeCount();
+        }
+
+        /** A reset, or the loss of a node, moves the position back. The stored row stays, and is passed again. */
+        private synchronized Mark lowest()
+        {
+            final Mark mark = groups.lowest(appended);
+            storedSeq = Math.max(storedSeq, mark.eventSeq());
+            if (mark.eventSeq() < held.eventSeq() && null == failure)
+            {
+                held = mark.position();
+                status.position(held);
+            }
+            return mark;
+        }
+
+        /** Runs on the driver's thread. A sink that has failed or closed reports nothing. */
+        private synchronized void onStored(final Mark mark)
+        {
+            final long events = mark.eventSeq() - held.eventSeq();
+            if (null != failure || events <= 0 || groups.lowest(appended).eventSeq() < mark.eventSeq())
+            {
+                return;
+            }
+            try
+            {
+                failPoints.accept(FailPoint.PROGRESS_DURABLE);
+            }
+            catch (final RuntimeException ex)
+            {
+                failure = ex;
+                return;
+            }
+            held = mark.position();
+            if (0 == mark.timeNs())
+            {
+                status.position(held);
+            }
+            else
+            {
+                status.advance(name(), held, mark.timeNs(), (int)Math.min(Integer.MAX_VALUE, events));
+            }
+        }
+
+        private void requireSound()
+        {
+            if (null != failure)
+            {
+                throw failure;
+            }
+        }
+
+        private synchronized void close()
+        {
+            failure = new IllegalStateException("the sink is closed");
         }
     }
 
@@ -300,37 +420,33 @@ public final class CqlSink implements EventSink
         return TimeUnit.MILLISECONDS.toNanos(configuration.cqlTradesIntervalMs());
     }
 
+    /** Waits for the other tables too, unless they are paused, halted, being filled or in another bridge. */
     @Override
     public void write(final List<SettlementEvent> batch) throws InterruptedException
     {
         append(batch, Listener.NONE);
-        flush();
+        while (null != feed && !projections.hasStored(appended.eventSeq()))
+        {
+            TimeUnit.MILLISECONDS.sleep(WRITE_POLL_MS);
+            supervise(nodes.current(), null);
+        }
+        supervise(nodes.current(), null);
     }
 
     @Override
-    public void append(final List<SettlementEvent> batch, final Listener durability) throws InterruptedException
+    public void append(final List<SettlementEvent> batch, final Listener unused) throws InterruptedException
     {
-        listener = durability;
         fence.renew();
         try
         {
-            backlog.requireSound();
-            if (!hasChain)
-            {
-                // Record the chain id before the first row, so that stored rows always belong to a known chain.
-                writeProgress(range.rowId(MAIN), new SinkPosition(batch.get(0).chainId(), Checkpoint.START));
-                hasChain = true;
-            }
+            main.requireSound();
+            requireChain(batch.get(0));
             final SettlementEvent last = batch.get(batch.size() - 1);
             tables.onSending(last.eventSeq());
             statements.send(trades.map(batch), RowBatch.timeOfLast(batch), Instant.now(), runner::send);
             runner.await();
-            appended = SinkPosition.after(last);
-            status.trades(last.eventSeq());
-            fence.renew();
-            // This write is not awaited here: the next append() or check() awaits it.
-            runner.send(progressStatement(range.rowId(TRADES), appended));
-            backlog.put(batch);
+            failPoints.accept(FailPoint.TRADES_DURABLE);
+            onAppended(batch);
         }
         catch (final SinkHaltedException ex)
         {
@@ -338,18 +454,63 @@ public final class CqlSink implements EventSink
         }
     }
 
+    /** Records the chain id before the first row, so that stored rows always belong to a known chain. */
+    private void requireChain(final SettlementEvent event) throws InterruptedException
+    {
+        if (!hasChain)
+        {
+            writeProgress(MAIN, new SinkPosition(event.chainId(), Checkpoint.START));
+            hasChain = true;
+        }
+    }
+
+    private void onAppended(final List<SettlementEvent> batch) throws InterruptedException
+    {
+        fence.renew();
+        appended = Mark.after(batch.get(batch.size() - 1));
+        status.trades(appended.eventSeq());
+        status.running();
+        // This write is not awaited here: the next append() or check() awaits it.
+        runner.send(progressStatement(TRADES, appended.position()));
+        rewriter.onStored(appended.eventSeq());
+        final long nowNs = System.nanoTime();
+        final boolean isBehind = null != feed && batch.size() > 1 &&
+            feed.journal().lastEventSeq() - appended.eventSeq() >= configuration.batchMaxEvents();
+        onTimeNs = isBehind && wasBehind ? onTimeNs : nowNs;
+        wasBehind = isBehind;
+        projections.onTrades(appended.eventSeq(), nowNs - onTimeNs > LATE_AFTER_NS);
+        if (null == feed)
+        {
+            supervise(nodes.current(), null);
+            projections.writeEvents(batch);
+        }
+        else if (projections.hasEndedPass())
+        {
+            supervise(nodes.current(), null);
+        }
+    }
+
+    /** Awaits the progress of the trades. The other tables follow at their own pace. */
     @Override
     public void flush() throws InterruptedException
     {
         try
         {
             runner.await();
-            backlog.flush();
         }
         catch (final SinkHaltedException ex)
         {
             throw unlessKeyspaceIsGone(ex);
         }
+    }
+
+    @Override
+    public void rewind(final SinkPosition position) throws InterruptedException
+    {
+        fence.renew();
+        projections.rewind(position);
+        appended = new Mark(position, 0);
+        supervise(nodes.current(), null);
     }
 
     private RuntimeException unlessKeyspaceIsGone(final SinkHaltedException rejection)
@@ -361,19 +522,24 @@ public final class CqlSink implements EventSink
     @Override
     public void skip(final SettlementEvent event, final String reason) throws InterruptedException
     {
+        requireChain(event);
+        skipInProjections(event.eventSeq(), reason);
+        onAppended(List.of(event));
         flush();
-        final SinkPosition position = SinkPosition.after(event);
-        runner.send(SimpleStatement.newInstance(
+    }
+
+    @Override
+    public void skipInProjections(final long eventSeq, final String reason) throws InterruptedException
+    {
+        runner.run(List.of(SimpleStatement.newInstance(
             "INSERT INTO " + configuration.cqlKeyspace() + ".skipped_events (id, event_seq, reason, skipped_at) " +
-            "VALUES (?, ?, ?, ?)", MAIN, event.eventSeq(), reason, Instant.now()).setIdempotent(true));
-        runner.run(backlogRows.skip(event.eventSeq()));
-        tables.onSkipped(event.eventSeq());
-        writeProgress(range.rowId(TRADES), position);
-        writeProgress(range.rowId(MAIN), position);
-        status.trades(event.eventSeq());
-        appended = position;
-        held = position;
-        rewriter.onStored(event.eventSeq());
+            "VALUES (?, ?, ?, ?)", MAIN, eventSeq, reason, Instant.now()).setIdempotent(true)));
+        if (null != tables)
+        {
+            tables.onSkipped(eventSeq);
+        }
+        projections.skip(eventSeq);
+        status.groups(projections.status());
     }
 
     @Override
@@ -392,10 +558,14 @@ public final class CqlSink implements EventSink
 
     private Statement<?> progressStatement(final String id, final SinkPosition position)
     {
+        return statements.bind(progress(id, position));
+    }
+
+    private Row progress(final String id, final SinkPosition position)
+    {
         final NodeWatcher.Nodes now = nodes.current();
-        return statements.bind(RowMapper.progress(
-            id, position, repairedChangeCount == now.changeCount() ? now.name() : StoreProgress.REWRITING,
-            Instant.now()));
+        return RowMapper.progress(range.rowId(id), position,
+            repairedChangeCount == now.changeCount() ? now.name() : StoreProgress.REWRITING, Instant.now());
     }
 
     @Override
@@ -403,24 +573,21 @@ public final class CqlSink implements EventSink
     {
         if (null != otherWriter)
         {
-            return synced.position();
+            return synced;
         }
         fence.renew();
         try
         {
-            backlog.requireSound();
+            main.requireSound();
             runner.await();
-            final SinkPosition acknowledged = held;
-            final long acknowledgedNs = System.nanoTime();
             final NodeWatcher.Nodes now = nodes.poll();
-            if (isRepaired(now.changeCount()) && synced.advance(acknowledged, acknowledgedNs, now.unchangedUntilNs()))
+            final boolean isRepaired = repairTrades(now.changeCount());
+            supervise(now, null);
+            writeSynced(isRepaired && tradesSynced.advance(
+                appended.position(), System.nanoTime(), now.unchangedUntilNs()));
+            if (main.isRepaired(now.changeCount()))
             {
-                writeProgress(range.rowId(SYNCED), synced.position());
-                backlogRows.onSynced(synced.position().eventSeq());
-            }
-            if (now.changeCount() == repairedChangeCount)
-            {
-                tables.poll(acknowledged.eventSeq(), now.changeCount());
+                tables.poll(main.held.eventSeq(), now.changeCount());
             }
             if (!range.isAll() && 1 == range.number())
             {
@@ -431,37 +598,64 @@ public final class CqlSink implements EventSink
         {
             throw unlessKeyspaceIsGone(ex);
         }
-        return synced.position();
+        return synced;
     }
 
-    /** Starts a rewrite after each change of a node. Returns false while the store may lack acknowledged rows. */
-    private boolean isRepaired(final long changeCount) throws InterruptedException
+    private void supervise(final NodeWatcher.Nodes now, final StoreProgress known) throws InterruptedException
+    {
+        projections.supervise(now, null == main ? 0 : main.storedSeq, storedSyncedSeq, known);
+        if (null != main)
+        {
+            // An idle sink would never replace the row that a node has lost.
+            final boolean isDue = mainChangeCount != now.changeCount() && main.isRepaired(now.changeCount());
+            mainChangeCount = isDue ? now.changeCount() : mainChangeCount;
+            main.send(runner, isDue);
+            runner.await();
+        }
+        status.groups(projections.status());
+    }
+
+    private void writeSynced(final boolean haveTradesMoved) throws InterruptedException
+    {
+        final List<Row> rows = new ArrayList<>();
+        if (haveTradesMoved && 0 != tradesSynced.position().eventSeq())
+        {
+            rows.add(progress(TRADES_SYNCED, tradesSynced.position()));
+        }
+        final SinkPosition lowest = projections.lowestSynced(tradesSynced.position());
+        if (lowest.eventSeq() > storedSyncedSeq)
+        {
+            rows.add(progress(SYNCED, lowest));
+            storedSyncedSeq = lowest.eventSeq();
+        }
+        statements.send(rows, Instant.now(), Instant.now(), runner::send);
+        runner.await();
+        synced = lowest;
+    }
+
+    /** Starts a rewrite after each change of a node. Returns false while the store may lack acknowledged trades. */
+    private boolean repairTrades(final long changeCount) throws InterruptedException
     {
         if (changeCount != noticedChangeCount)
         {
-            if (null == journal || appended.eventSeq() < openedSeq)
+            if (null == feed || appended.eventSeq() < openedSeq)
             {
                 throw new IllegalStateException("a node of the CQL store left or returned during a reset");
             }
             LOG.info("sink {} rewrites the events after {} up to {}, because a node left or returned",
-                name(), synced.position().eventSeq(), appended.eventSeq());
+                name(), tradesSynced.position().eventSeq(), appended.eventSeq());
             noticedChangeCount = changeCount;
-            synced.onNodeChange();
-            rewriter.rewrite(synced.position().eventSeq(), appended);
+            tradesSynced.onNodeChange();
+            rewriter.rewrite(tradesSynced.position().eventSeq(), appended.position());
         }
         if (changeCount != repairedChangeCount && rewriter.isDone())
         {
             repairedChangeCount = changeCount;
-            // An idle sink would never replace the progress rows that the node lost.
-            final SinkPosition acknowledged = held;
-            if (0 != acknowledged.eventSeq())
+            // An idle sink would never replace the progress row that the node lost.
+            if (0 != appended.eventSeq())
             {
-                runner.run(backlogRows.sentCoverage().stream().map(statements::bind).toList());
-                writeProgress(range.rowId(TRADES), appended);
-                writeProgress(range.rowId(MAIN), acknowledged);
+                writeProgress(TRADES, appended.position());
             }
-            // The rewritten rows may be younger than the caller's time of acknowledgement.
-            return false;
         }
         return changeCount == repairedChangeCount;
     }
@@ -472,7 +666,7 @@ public final class CqlSink implements EventSink
         final StoreProgress progress;
         try
         {
-            progress = StoreProgress.read(session, configuration.cqlKeyspace(), range);
+            progress = store.progress();
         }
         catch (final DriverException ex)
         {
@@ -483,7 +677,7 @@ public final class CqlSink implements EventSink
             LOG.debug("common progress waits for the next check: {}", ex.toString());
             return;
         }
-        final List<Row> coverage = backlogRows.commonCoverage(progress);
+        final List<Row> coverage = projections.commonCoverage(progress);
         if (null != coverage)
         {
             runner.run(coverage.stream().map(statements::bind).toList());
@@ -501,19 +695,26 @@ public final class CqlSink implements EventSink
 
     private void closeWriter()
     {
-        CloseHelper.closeAll(writer, rewriter);
-        writer = null;
+        if (null != main)
+        {
+            main.close();
+        }
+        CloseHelper.closeAll(projections, rewriter);
+        projections = null;
+        rewriter = null;
         if (null != tables)
         {
-            tables.close(held.eventSeq(), this::requireSteadyWriter);
+            final MainWriter former = main;
+            tables.close(former.held.eventSeq(), () -> requireSteadyWriter(former));
             tables = null;
         }
+        main = null;
     }
 
-    private void requireSteadyWriter()
+    private void requireSteadyWriter(final MainWriter writer)
     {
         fence.renew();
-        if (nodes.current().changeCount() != repairedChangeCount)
+        if (!writer.isRepaired(nodes.current().changeCount()))
         {
             throw new IllegalStateException("a node of the CQL store left or returned");
         }
@@ -523,6 +724,7 @@ public final class CqlSink implements EventSink
     public void close()
     {
         closeWriter();
+        status.groups(List.of());
         if (null != session)
         {
             try

@@ -32,7 +32,7 @@ final class CqlWriterLease
     /** A claim that loses a race finds the winner at its next read, so many rejects mean a fault of the store. */
     private static final int MAX_CLAIMS = 10;
     private static final long REJECTED = -1;
-    private static final String NOBODY = "nobody";
+    static final String NOBODY = "nobody";
     /** Key suffix of the row in which a shard's preferred bridge requests it back. */
     private static final String ASKED = " asked";
 
@@ -40,6 +40,7 @@ final class CqlWriterLease
     private final String owner;
     private final boolean isShared;
     private final boolean isOwn;
+    private final long renewedEveryNs;
     private final LongSupplier nanoClock;
     private LeaseTable rows;
     private long epoch;
@@ -57,9 +58,28 @@ final class CqlWriterLease
      */
     CqlWriterLease(final String owner, final KeyRange range, final boolean isOwn, final LongSupplier nanoClock)
     {
-        this.id = range.rowId(CqlSink.MAIN);
+        this(range.rowId(CqlSink.MAIN), owner, !range.isAll(), isOwn,
+            range.isAll() ? RENEWED_EVERY_NS : SHARED_RENEWED_EVERY_NS, nanoClock);
+    }
+
+    /** Creates the lease of one group of tables, which no bridge requests back. */
+    CqlWriterLease(final String id, final String owner, final LongSupplier nanoClock)
+    {
+        this(id, owner, false, true, SHARED_RENEWED_EVERY_NS, nanoClock);
+    }
+
+    private CqlWriterLease(
+        final String id,
+        final String owner,
+        final boolean isShared,
+        final boolean isOwn,
+        final long renewedEveryNs,
+        final LongSupplier nanoClock)
+    {
+        this.id = id;
         this.owner = owner;
-        this.isShared = !range.isAll();
+        this.isShared = isShared;
+        this.renewedEveryNs = renewedEveryNs;
         this.isOwn = isOwn;
         this.nanoClock = nanoClock;
     }
@@ -111,6 +131,12 @@ final class CqlWriterLease
         }
     }
 
+    /** Returns the holder's name, or null if the lease is free or has expired. The lease stays as it is. */
+    synchronized String liveHolder(final Writer current)
+    {
+        return current.isNobody() || hasExpired(current.epoch()) ? null : current.owner();
+    }
+
     private boolean hasExpired(final long currentEpoch)
     {
         final long nowNs = nanoClock.getAsLong();
@@ -142,7 +168,7 @@ final class CqlWriterLease
      */
     synchronized void renew()
     {
-        if (nanoClock.getAsLong() - renewedNs < (isShared ? SHARED_RENEWED_EVERY_NS : RENEWED_EVERY_NS))
+        if (nanoClock.getAsLong() - renewedNs < renewedEveryNs)
         {
             return;
         }

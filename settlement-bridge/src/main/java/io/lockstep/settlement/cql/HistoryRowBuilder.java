@@ -65,7 +65,7 @@ final class HistoryRowBuilder
 
     private void withdrawalEnd(final BalanceChangedDecoder change, final LegType type)
     {
-        batch.add(Table.WITHDRAWAL_ENDS)
+        batch.add(Table.WITHDRAWAL_ENDS, change.accountId())
             .set("user_id", change.accountId())
             .set("transfer_id", change.transferId())
             .set("event_seq", batch.eventSeq())
@@ -76,7 +76,7 @@ final class HistoryRowBuilder
     /** Indexes an order by account, market and client order id. The newest order with that key wins. */
     void order(final long accountId, final String clientOrderId, final int instrumentId, final long orderId)
     {
-        batch.latest(Table.ORDERS_BY_CLIENT_ID)
+        batch.latest(Table.ORDERS_BY_CLIENT_ID, accountId)
             .set("user_id", accountId)
             .set("client_order_id", clientOrderId)
             .set("instrument_id", instrumentId)
@@ -89,6 +89,6 @@ final class HistoryRowBuilder
     {
         final long bucket = id / RowMapper.ROWS_PER_BUCKET;
         batch.fill(table, owner.longValue(), bucket);
-        return batch.add(table).set(ownerColumn, owner).set("bucket", bucket).set(idColumn, id);
+        return batch.add(table, owner.longValue()).set(ownerColumn, owner).set("bucket", bucket).set(idColumn, id);
     }
 }

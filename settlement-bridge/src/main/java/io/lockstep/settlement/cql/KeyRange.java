@@ -21,11 +21,6 @@ public record KeyRange(int number, int count)
         return 1 == count;
     }
 
-    boolean contains(final Row row)
-    {
-        return contains(row.ownerId());
-    }
-
     boolean contains(final long ownerId)
     {
         return isAll() || (ownerId * MULTIPLIER >>> SHIFT) % count == number - 1;

@@ -20,7 +20,6 @@ final class MoneyMovementRowBuilder
 
     private final RowBatch batch;
     private final RowReader store;
-    private final KeyRange range;
     private final Map<RowKey, Row> movements = new LinkedHashMap<>();
     private final Map<RowKey, List<Row>> holds = new HashMap<>();
     private final List<End> ends = new ArrayList<>();
@@ -48,9 +47,8 @@ final class MoneyMovementRowBuilder
         }
     }
 
-    MoneyMovementRowBuilder(final RowBatch batch, final RowReader store, final KeyRange range)
+    MoneyMovementRowBuilder(final RowBatch batch, final RowReader store)
     {
-        this.range = range;
         this.batch = batch;
         this.store = store;
     }
@@ -65,7 +63,7 @@ final class MoneyMovementRowBuilder
     /** Ignores balance changes that are neither deposits nor withdrawals. */
     void changed(final BalanceChangedDecoder change)
     {
-        if (!range.contains(change.accountId()))
+        if (!batch.owns(change.accountId()))
         {
             return;
         }
@@ -76,7 +74,7 @@ final class MoneyMovementRowBuilder
             case WITHDRAWAL_HOLD ->
             {
                 begin(change, "WITHDRAWAL").set("state", "HELD");
-                final Row hold = batch.add(Table.WITHDRAWAL_HOLDS)
+                final Row hold = batch.add(Table.WITHDRAWAL_HOLDS, change.accountId())
                     .set("user_id", change.accountId())
                     .set("transfer_id", change.transferId())
                     .set("event_seq", batch.eventSeq())

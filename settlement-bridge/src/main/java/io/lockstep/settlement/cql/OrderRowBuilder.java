@@ -46,6 +46,10 @@ final class OrderRowBuilder
 
     void accepted(final OrderAcceptedDecoder order)
     {
+        if (!batch.owns(order.accountId()) && !batch.owns(order.orderId()))
+        {
+            return;
+        }
         final Row history = history(order.accountId(), order.accountSeq(), order.orderId(), "ACCEPTED");
         final Row current = order(order.orderId());
         final String clientOrderId = order.clientOrderId();
@@ -105,7 +109,7 @@ final class OrderRowBuilder
 
     void listed(final OrderListCreatedDecoder list)
     {
-        batch.add(Table.ORDER_LISTS)
+        batch.add(Table.ORDER_LISTS, list.orderListId())
             .set("order_list_id", list.orderListId())
             .set("user_id", list.accountId())
             .set("client_list_id", list.clientListId())
@@ -211,7 +215,7 @@ final class OrderRowBuilder
     private void decremented(final long orderId, final long quantity)
     {
         order(orderId).set("decremented", true);
-        batch.add(Table.ORDER_DECREMENTS)
+        batch.add(Table.ORDER_DECREMENTS, orderId)
             .set("order_id", orderId)
             .set("event_seq", batch.eventSeq())
             .set("quantity", quantity);
@@ -318,7 +322,7 @@ final class OrderRowBuilder
     private Row history(final long accountId, final long accountSeq, final long orderId, final String type)
     {
         batch.fillTimeline(accountId, accountSeq);
-        return batch.add(Table.ORDER_HISTORY)
+        return batch.add(Table.ORDER_HISTORY, accountId)
             .set("user_id", accountId)
             .set("bucket", accountSeq / RowMapper.ROWS_PER_BUCKET)
             .set("account_seq", accountSeq)

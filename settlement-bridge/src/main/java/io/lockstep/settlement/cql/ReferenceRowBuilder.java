@@ -1,5 +1,6 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.event.AccountChangedDecoder;
 import io.lockstep.sbe.event.AccountCreatedDecoder;
@@ -23,16 +24,35 @@ final class ReferenceRowBuilder
         this.batch = batch;
     }
 
-    void asset(final AssetCreatedDecoder asset)
+    void onEvent(final EventView view)
     {
-        batch.add(Table.ASSETS)
+        switch (view.templateId())
+        {
+            case AssetCreatedDecoder.TEMPLATE_ID -> asset(view.asset());
+            case InstrumentCreatedDecoder.TEMPLATE_ID -> instrument(view.instrument());
+            case InstrumentUpdatedDecoder.TEMPLATE_ID -> instrumentRules(view.instrumentUpdated());
+            case InstrumentStatusChangedDecoder.TEMPLATE_ID -> instrumentStatus(view.instrumentStatus());
+            case AccountCreatedDecoder.TEMPLATE_ID -> account(view.account());
+            case AccountChangedDecoder.TEMPLATE_ID -> account(view.accountChanged());
+            case FeesChangedDecoder.TEMPLATE_ID -> fees(view.fees());
+            case ClosureChangedDecoder.TEMPLATE_ID -> closure(view.closure());
+            default ->
+            {
+                // No other event changes reference data.
+            }
+        }
+    }
+
+    private void asset(final AssetCreatedDecoder asset)
+    {
+        batch.add(Table.ASSETS, asset.assetId())
             .set("asset_id", asset.assetId())
             .set("code", asset.code())
             .set("scale", asset.scale())
             .set("event_seq", batch.eventSeq());
     }
 
-    void instrument(final InstrumentCreatedDecoder instrument)
+    private void instrument(final InstrumentCreatedDecoder instrument)
     {
         instrument(instrument.instrumentId())
             .set("symbol", instrument.symbol())
@@ -49,7 +69,7 @@ final class ReferenceRowBuilder
             .set("status", batch.word(instrument.instrumentStatus()));
     }
 
-    void instrumentRules(final InstrumentUpdatedDecoder rules)
+    private void instrumentRules(final InstrumentUpdatedDecoder rules)
     {
         instrument(rules.instrumentId())
             .set("tick_size", rules.tickSize())
@@ -58,16 +78,16 @@ final class ReferenceRowBuilder
             .set("max_quantity", rules.maxQuantity());
     }
 
-    void instrumentStatus(final InstrumentStatusChangedDecoder change)
+    private void instrumentStatus(final InstrumentStatusChangedDecoder change)
     {
         instrument(change.instrumentId()).set("status", batch.word(change.instrumentStatus()));
     }
 
-    void closure(final ClosureChangedDecoder closure)
+    private void closure(final ClosureChangedDecoder closure)
     {
         if (closure.idFloor() > closure.lastTradeId() + 1)
         {
-            batch.add(Table.TRADE_ID_GAPS)
+            batch.add(Table.TRADE_ID_GAPS, 0)
                 .set("id", 0)
                 .set("next_trade_id", closure.idFloor())
                 .set("last_trade_id", closure.lastTradeId())
@@ -75,17 +95,17 @@ final class ReferenceRowBuilder
         }
     }
 
-    void account(final AccountCreatedDecoder account)
+    private void account(final AccountCreatedDecoder account)
     {
         account(account.accountId(), account.feeGroupId(), account.accountStatus()).set("created_at", batch.time());
     }
 
-    void account(final AccountChangedDecoder account)
+    private void account(final AccountChangedDecoder account)
     {
         account(account.accountId(), account.feeGroupId(), account.accountStatus());
     }
 
-    void fees(final FeesChangedDecoder fees)
+    private void fees(final FeesChangedDecoder fees)
     {
         final boolean isEverywhere = FeesChangedDecoder.instrumentIdNullValue() == fees.instrumentId();
         final int instrumentId = isEverywhere ? EVERYWHERE : fees.instrumentId();

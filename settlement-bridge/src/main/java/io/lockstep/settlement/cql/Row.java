@@ -17,6 +17,9 @@ import java.util.List;
  */
 public record Row(Table table, long timestampMicros, Object[] values)
 {
+    /** Stands for a row of another shard, and ignores its values. */
+    static final Row FOREIGN = new Row(null, 0, null);
+
     /** Estimated overhead per cell: its timestamp and column position. */
     private static final int CELL_BYTES = 20;
     private static final int MAX_BYTES_PER_CHAR = 3;
@@ -28,7 +31,10 @@ public record Row(Table table, long timestampMicros, Object[] values)
 
     Row set(final String column, final Object value)
     {
-        values[table.indexOf(column)] = value;
+        if (FOREIGN != this)
+        {
+            values[table.indexOf(column)] = value;
+        }
         return this;
     }
 
@@ -54,12 +60,6 @@ public record Row(Table table, long timestampMicros, Object[] values)
             case "boolean" -> TypeCodecs.BOOLEAN.encodePrimitive((Boolean)value, ProtocolVersion.DEFAULT);
             default -> throw new IllegalArgumentException("no codec for " + type);
         };
-    }
-
-    /** Returns the sharding key: the id of the row's account, market, order or trade. */
-    long ownerId()
-    {
-        return ((Number)values[Table.FILLED_BUCKETS == table ? 1 : 0]).longValue();
     }
 
     /** Returns the primary key. */

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,33 +16,65 @@ import java.util.Map;
  * An aggregate stores the last eventSeq that it includes. So a replayed event changes nothing, and aggregation
  * continues from the stored row. The stored row must include all earlier events of its period, such as a candle's
  * minute. So a period that began before the first aggregated event gets no aggregate, unless that is event 1.
- * Single-threaded.
+ * <p>
+ * The sums of a period whose events have all passed through this instance are never read from the store, unless
+ * memory has run short. Single-threaded.
  */
 final class RowAggregator
 {
-    /** Capacity of the LRU cache that saves reading aggregates back from the store. */
-    private static final int MAX_REMEMBERED = 20_000;
+    private static final int MIN_CAPACITY = 20_000;
+    /** An upper estimate for a row of account_statistics with its key. */
+    private static final int BYTES_PER_SUM = 600;
+    private static final int HEAP_SHARE = 8;
     private static final float LOAD_FACTOR = 0.75f;
 
     private final RowReader store;
-    private final KeyRange range;
-    private final Map<RowKey, Row> remembered = new LinkedHashMap<>(16, LOAD_FACTOR, true)
-    {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(final Map.Entry<RowKey, Row> eldest)
-        {
-            return size() > MAX_REMEMBERED;
-        }
-    };
-    private final List<Row> parts = new ArrayList<>();
+    private final int accountCapacity;
+    private final long intervalNs;
+    private final Map<Table, Memory> memories = new EnumMap<>(Table.class);
+    /** The changed rows of account_statistics that have not been returned yet. */
+    private final Map<RowKey, Row> held = new HashMap<>();
+    private final List<Sum> parts = new ArrayList<>();
     private Instant wholeAfter = Instant.MIN;
+    /** This instance has seen every event of the periods that began after this time. */
+    private Instant seenAfter = Instant.MAX;
+    private long releasedNs;
 
-    RowAggregator(final RowReader store, final KeyRange range)
+    private record Sum(Row row, Instant periodBegin)
+    {
+    }
+
+    /** One table's sums, least recently used first. */
+    private static final class Memory
+    {
+        private final Map<RowKey, Sum> sums = new LinkedHashMap<>(16, LOAD_FACTOR, true);
+        /** No sum of a period that began after this time has been evicted. */
+        private Instant keptAfter = Instant.MIN;
+
+        private void evictOldest()
+        {
+            final Sum oldest = sums.remove(sums.keySet().iterator().next());
+            keptAfter = oldest.periodBegin.isAfter(keptAfter) ? oldest.periodBegin : keptAfter;
+        }
+    }
+
+    /**
+     * @param accountCapacity the most rows of account_statistics to remember.
+     * @param intervalNs minimum time between two releases of those rows; with 0, none is held back.
+     */
+    RowAggregator(final RowReader store, final int accountCapacity, final long intervalNs)
     {
         this.store = store;
-        this.range = range;
+        this.accountCapacity = accountCapacity;
+        this.intervalNs = intervalNs;
+        releasedNs = System.nanoTime() - intervalNs;
+    }
+
+    /** Returns how many pairs of account and market one shard may remember. */
+    static int capacity(final KeyRange range)
+    {
+        return (int)Math.min(Integer.MAX_VALUE,
+            Math.max(MIN_CAPACITY, Runtime.getRuntime().maxMemory() / HEAP_SHARE / BYTES_PER_SUM / range.count()));
     }
 
     /** Starts a batch. Periods that began at or before the given time are skipped. */
@@ -51,44 +84,59 @@ final class RowAggregator
         parts.clear();
     }
 
+    /** Takes every event. Their times never decrease. */
+    void onEvent(final long eventSeq, final Instant time)
+    {
+        if (Instant.MAX == seenAfter)
+        {
+            seenAfter = 1 == eventSeq ? Instant.MIN : time;
+        }
+    }
+
     /** Adds one event's delta to an aggregate. The caller must set all columns of the returned row. */
     Row add(final Table table, final Instant periodBegin, final long eventSeq)
     {
         final Row part = Row.of(table, RowMapper.MUTABLE_BASE_MICROS + eventSeq).set("event_seq", eventSeq);
         if (periodBegin.isAfter(wholeAfter))
         {
-            parts.add(part);
+            parts.add(new Sum(part, periodBegin));
         }
         return part;
     }
 
-    /** Returns the aggregates that the batch has changed. */
+    /** Returns the aggregates that the batch has changed, except those that are held back. */
     Collection<Row> finish()
     {
-        final Map<RowKey, List<Row>> partsByKey = new LinkedHashMap<>();
-        parts.stream().filter(range::contains)
-            .forEach((part) -> partsByKey.computeIfAbsent(part.key(), (key) -> new ArrayList<>()).add(part));
+        final Map<RowKey, List<Sum>> partsByKey = new LinkedHashMap<>();
+        parts.forEach((part) -> partsByKey.computeIfAbsent(part.row.key(), (key) -> new ArrayList<>()).add(part));
         final Map<RowKey, Row> before = new HashMap<>();
         final List<RowKey> unknown = new ArrayList<>();
-        for (final RowKey key : partsByKey.keySet())
+        partsByKey.forEach((key, itsParts) ->
         {
-            final Row sum = remembered.get(key);
-            if (null == sum)
-            {
-                unknown.add(key);
-            }
-            else
+            final Memory memory = memories.computeIfAbsent(key.table(), (table) -> new Memory());
+            final Sum remembered = memory.sums.get(key);
+            final Row sum = null == remembered ? held.get(key) : remembered.row;
+            final Instant begin = itsParts.get(0).periodBegin;
+            if (null != sum)
             {
                 before.put(key, sum);
             }
-        }
+            else if (!begin.isAfter(seenAfter) || !begin.isAfter(memory.keptAfter))
+            {
+                unknown.add(key);
+            }
+        });
         store.read(unknown).forEach((row) -> before.put(row.key(), row));
         final List<Row> changed = new ArrayList<>();
         partsByKey.forEach((key, itsParts) ->
         {
             final Row sum = sum(before.get(key), itsParts);
-            remembered.put(key, sum);
-            if (sum != before.get(key))
+            remember(key, new Sum(sum, itsParts.get(0).periodBegin));
+            if (sum != before.get(key) && 0 != intervalNs && Table.ACCOUNT_STATISTICS == key.table())
+            {
+                held.put(key, sum);
+            }
+            else if (sum != before.get(key))
             {
                 changed.add(sum);
             }
@@ -96,13 +144,42 @@ final class RowAggregator
         return changed;
     }
 
-    private static Row sum(final Row before, final List<Row> parts)
+    private void remember(final RowKey key, final Sum sum)
+    {
+        final Memory memory = memories.get(key.table());
+        memory.sums.put(key, sum);
+        if (memory.sums.size() > (Table.ACCOUNT_STATISTICS == key.table() ? accountCapacity : MIN_CAPACITY))
+        {
+            memory.evictOldest();
+        }
+    }
+
+    boolean isHolding()
+    {
+        return !held.isEmpty();
+    }
+
+    /** Returns the rows that were held back, if the interval has passed or they take too much memory. */
+    List<Row> release(final boolean isUrgent, final long nowNs)
+    {
+        if (held.isEmpty() || !isUrgent && nowNs - releasedNs < intervalNs && held.size() < accountCapacity)
+        {
+            return List.of();
+        }
+        releasedNs = nowNs;
+        final List<Row> rows = new ArrayList<>(held.values());
+        held.clear();
+        return rows;
+    }
+
+    private static Row sum(final Row before, final List<Sum> parts)
     {
         final long countedSeq = null == before ? 0 : eventSeq(before);
         Object[] values = null;
         long timestampMicros = 0;
-        for (final Row part : parts)
+        for (final Sum each : parts)
         {
+            final Row part = each.row;
             if (eventSeq(part) > countedSeq)
             {
                 if (null == values)
@@ -117,7 +194,7 @@ final class RowAggregator
                 timestampMicros = part.timestampMicros();
             }
         }
-        return null == values ? before : new Row(parts.get(0).table(), timestampMicros, values);
+        return null == values ? before : new Row(parts.get(0).row.table(), timestampMicros, values);
     }
 
     private static long eventSeq(final Row row)

@@ -26,6 +26,7 @@ final class RowBatch
     private static final long MAX_AHEAD_MS = TimeUnit.DAYS.toMillis(2);
 
     private final LongSupplier wallClockMs;
+    private final KeyRange range;
     private final List<Row> rows = new ArrayList<>();
     private final Map<Key, Row> mutableRows = new HashMap<>();
     private final Map<Key, Row> filledBuckets = new HashMap<>();
@@ -35,8 +36,10 @@ final class RowBatch
     private Instant time;
     private long timeNs;
 
-    RowBatch(final LongSupplier wallClockMs)
+    /** @param range a row of another shard is never built: its methods return {@link Row#FOREIGN}. */
+    RowBatch(final LongSupplier wallClockMs, final KeyRange range)
     {
+        this.range = range;
         this.wallClockMs = wallClockMs;
     }
 
@@ -86,9 +89,23 @@ final class RowBatch
         return timeOf(new EventView().wrap(batch.get(batch.size() - 1).buffer(), 0).header().clusterTimeNs());
     }
 
-    /** Adds an immutable row, which no other event writes. */
-    Row add(final Table table)
+    /** Returns whether the rows of this account, market, order or trade belong to the shard. */
+    boolean owns(final long ownerId)
     {
+        return range.contains(ownerId);
+    }
+
+    /**
+     * Adds an immutable row, which no other event writes.
+     *
+     * @param ownerId the value of its first column.
+     */
+    Row add(final Table table, final long ownerId)
+    {
+        if (!owns(ownerId))
+        {
+            return Row.FOREIGN;
+        }
         final Row row = Row.of(table, immutableMicros);
         rows.add(row);
         return row;
@@ -100,6 +117,10 @@ final class RowBatch
      */
     Row mutable(final Table table, final long firstKey, final long secondKey)
     {
+        if (!owns(firstKey))
+        {
+            return Row.FOREIGN;
+        }
         final Row fresh = Row.of(table, RowMapper.MUTABLE_BASE_MICROS + eventSeq);
         final Row before = mutableRows.put(new Key(table, firstKey, secondKey), fresh);
         if (null != before)
@@ -110,8 +131,12 @@ final class RowBatch
     }
 
     /** Adds a row that later events overwrite completely. */
-    Row latest(final Table table)
+    Row latest(final Table table, final long ownerId)
     {
+        if (!owns(ownerId))
+        {
+            return Row.FOREIGN;
+        }
         final Row row = Row.of(table, RowMapper.MUTABLE_BASE_MICROS + eventSeq);
         rows.add(row);
         return row;
@@ -120,6 +145,10 @@ final class RowBatch
     /** Records in filled_buckets that a partition has rows. That row never varies, so once per batch is enough. */
     void fill(final Table table, final long ownerId, final long bucket)
     {
+        if (!owns(ownerId))
+        {
+            return;
+        }
         filledBuckets.computeIfAbsent(new Key(table, ownerId, bucket), (key) ->
             Row.of(Table.FILLED_BUCKETS, RowMapper.MUTABLE_BASE_MICROS)
                 .set("of_table", table.cqlName())

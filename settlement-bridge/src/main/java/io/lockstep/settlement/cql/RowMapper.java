@@ -52,6 +52,7 @@ import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -70,9 +71,8 @@ public final class RowMapper
 
     private static final int DAY_OF_MONTH_BASE = 100;
 
-    private final EventListener listener = new RowListener();
+    private final EventListener orderListener = new OrderListener();
     private final EventView view = new EventView();
-    private final KeyRange range;
     private final RowBatch rows;
     private final ReferenceRowBuilder reference;
     private final HistoryRowBuilder history;
@@ -83,6 +83,10 @@ public final class RowMapper
     private final TradeRowBuilder trades;
     private final AuditRowBuilder audit;
     private final Set<TableGroup> groups;
+    private final boolean hasReference;
+    private final boolean hasLedger;
+    private final boolean hasRecords;
+    private final boolean hasOrders;
     private final boolean hasStatistics;
 
     public RowMapper()
@@ -97,25 +101,37 @@ public final class RowMapper
      */
     RowMapper(final LongSupplier wallClockMs, final RowReader store, final KeyRange range)
     {
-        this(wallClockMs, store, range, EnumSet.allOf(TableGroup.class));
+        this(wallClockMs, store, range, EnumSet.allOf(TableGroup.class), 0);
     }
 
-    /** Produces only the rows of the given table groups. */
+    /**
+     * Builds only the rows of the given table groups.
+     *
+     * @param statisticsIntervalMs how long changed rows of account_statistics are held back.
+     */
     RowMapper(
-        final LongSupplier wallClockMs, final RowReader store, final KeyRange range, final Set<TableGroup> groups)
+        final LongSupplier wallClockMs,
+        final RowReader store,
+        final KeyRange range,
+        final Set<TableGroup> groups,
+        final long statisticsIntervalMs)
     {
         this.groups = groups;
+        hasReference = groups.contains(TableGroup.REFERENCE);
+        hasLedger = groups.contains(TableGroup.LEDGER);
+        hasRecords = groups.contains(TableGroup.RECORDS);
+        hasOrders = groups.contains(TableGroup.ORDERS);
         hasStatistics = groups.contains(TableGroup.STATISTICS);
         trades = new TradeRowBuilder(wallClockMs, range);
-        this.range = range;
-        rows = new RowBatch(wallClockMs);
+        rows = new RowBatch(wallClockMs, range);
         reference = new ReferenceRowBuilder(rows);
         history = new HistoryRowBuilder(rows);
         audit = new AuditRowBuilder(rows);
         orders = new OrderRowBuilder(rows, history);
-        sums = new RowAggregator(store, range);
+        sums = new RowAggregator(
+            store, RowAggregator.capacity(range), TimeUnit.MILLISECONDS.toNanos(statisticsIntervalMs));
         statistics = new StatisticsRowBuilder(rows, sums);
-        moneyStates = new MoneyMovementRowBuilder(rows, store, range);
+        moneyStates = new MoneyMovementRowBuilder(rows, store);
     }
 
     /**
@@ -140,7 +156,6 @@ public final class RowMapper
             map(event);
         }
         final List<Row> all = rows.finish();
-        all.removeIf((row) -> !groups.contains(row.table().group()) || !range.contains(row));
         if (groups.contains(TableGroup.TRADES))
         {
             all.addAll(trades.map(batch));
@@ -151,6 +166,31 @@ public final class RowMapper
             all.addAll(moneyStates.finish());
         }
         return all;
+    }
+
+    /** Returns this mapper as the projection of its groups. */
+    Projection asProjection()
+    {
+        return new Projection()
+        {
+            @Override
+            public List<Row> map(final List<SettlementEvent> batch, final Instant wholeAfter)
+            {
+                return RowMapper.this.map(batch, wholeAfter);
+            }
+
+            @Override
+            public List<Row> release(final boolean isUrgent)
+            {
+                return sums.release(isUrgent, System.nanoTime());
+            }
+
+            @Override
+            public SettlementEvent complete(final SettlementEvent last)
+            {
+                return sums.isHolding() ? null : last;
+            }
+        };
     }
 
     /**
@@ -177,41 +217,53 @@ public final class RowMapper
     {
         view.wrap(event.buffer(), 0);
         rows.begin(view.header());
-        EventDispatcher.dispatch(view, listener);
-        audit.onEvent(view, event.buffer());
-        if (groups.contains(TableGroup.LEDGER))
+        if (!view.isSkippable())
+        {
+            mapKnown(view.requireKnown().templateId());
+        }
+        if (hasRecords)
+        {
+            audit.onEvent(view, event.buffer());
+        }
+        if (hasLedger)
         {
             LedgerLegs.forEach(view, this::leg);
         }
     }
 
-    private void accepted(final OrderAcceptedDecoder order)
+    private void mapKnown(final int templateId)
     {
-        orders.accepted(order);
-        statistics.accepted(order.accountId(), order.instrumentId());
-    }
-
-    private void replaced(final OrderReplacedDecoder order)
-    {
-        orders.replaced(order);
-        statistics.replaced(order.accountId(), order.instrumentId());
-    }
-
-    private void closed(final OrderClosedDecoder order)
-    {
-        orders.closed(order);
-        statistics.closed(order.accountId(), order.instrumentId(), order.orderStatus());
-    }
-
-    private void money(final BalanceChangedDecoder change)
-    {
-        history.money(change);
-        moneyStates.changed(change);
+        final boolean isMoney = BalanceChangedDecoder.TEMPLATE_ID == templateId;
+        if (hasReference)
+        {
+            reference.onEvent(view);
+        }
+        if (hasOrders)
+        {
+            EventDispatcher.dispatch(view, orderListener);
+        }
+        if (hasRecords && isMoney)
+        {
+            history.money(view.balance());
+        }
+        if (hasStatistics)
+        {
+            sums.onEvent(rows.eventSeq(), rows.time());
+            statistics.onEvent(view);
+            if (isMoney)
+            {
+                moneyStates.changed(view.balance());
+            }
+        }
     }
 
     private void leg(final LedgerLeg leg)
     {
-        rows.add(Table.BALANCE_LEDGER)
+        if (!rows.owns(leg.accountId()))
+        {
+            return;
+        }
+        rows.add(Table.BALANCE_LEDGER, leg.accountId())
             .set("user_id", leg.accountId())
             .set("asset_id", leg.assetId())
             .set("bucket", leg.version() / ROWS_PER_BUCKET)
@@ -232,10 +284,6 @@ public final class RowMapper
     private void trade(final TradeDecoder trade)
     {
         history.trade(trade);
-        if (hasStatistics)
-        {
-            statistics.trade(trade);
-        }
         for (final Side side : new Side[]{Side.BUY, Side.SELL})
         {
             userTrade(trade, side);
@@ -255,8 +303,12 @@ public final class RowMapper
         final boolean buyer = Side.BUY == side;
         final long accountSeq = buyer ? trade.buyerAccountSeq() : trade.sellerAccountSeq();
         final long accountId = buyer ? trade.buyerAccountId() : trade.sellerAccountId();
+        if (!rows.owns(accountId))
+        {
+            return;
+        }
         rows.fillTimeline(accountId, accountSeq);
-        rows.add(Table.USER_TRADES)
+        rows.add(Table.USER_TRADES, accountId)
             .set("user_id", accountId)
             .set("bucket", accountSeq / ROWS_PER_BUCKET)
             .set("account_seq", accountSeq)
@@ -277,54 +329,12 @@ public final class RowMapper
             .set("settled_at", rows.time());
     }
 
-    private final class RowListener implements EventListener
+    private final class OrderListener implements EventListener
     {
-        @Override
-        public void onAssetCreated(final AssetCreatedDecoder decoder)
-        {
-            reference.asset(decoder);
-        }
-
-        @Override
-        public void onInstrumentCreated(final InstrumentCreatedDecoder decoder)
-        {
-            reference.instrument(decoder);
-        }
-
-        @Override
-        public void onInstrumentUpdated(final InstrumentUpdatedDecoder decoder)
-        {
-            reference.instrumentRules(decoder);
-        }
-
-        @Override
-        public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder decoder)
-        {
-            reference.instrumentStatus(decoder);
-        }
-
-        @Override
-        public void onAccountCreated(final AccountCreatedDecoder decoder)
-        {
-            reference.account(decoder);
-        }
-
-        @Override
-        public void onAccountChanged(final AccountChangedDecoder decoder)
-        {
-            reference.account(decoder);
-        }
-
-        @Override
-        public void onFeesChanged(final FeesChangedDecoder decoder)
-        {
-            reference.fees(decoder);
-        }
-
         @Override
         public void onOrderAccepted(final OrderAcceptedDecoder decoder)
         {
-            accepted(decoder);
+            orders.accepted(decoder);
         }
 
         @Override
@@ -390,13 +400,13 @@ public final class RowMapper
         @Override
         public void onOrderReplaced(final OrderReplacedDecoder decoder)
         {
-            replaced(decoder);
+            orders.replaced(decoder);
         }
 
         @Override
         public void onOrderClosed(final OrderClosedDecoder decoder)
         {
-            closed(decoder);
+            orders.closed(decoder);
         }
 
         @Override
@@ -405,19 +415,52 @@ public final class RowMapper
             trade(decoder);
         }
 
+        // The remaining events change no order.
+
+        @Override
+        public void onAssetCreated(final AssetCreatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onInstrumentCreated(final InstrumentCreatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onInstrumentUpdated(final InstrumentUpdatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onAccountCreated(final AccountCreatedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onAccountChanged(final AccountChangedDecoder decoder)
+        {
+        }
+
+        @Override
+        public void onFeesChanged(final FeesChangedDecoder decoder)
+        {
+        }
+
         @Override
         public void onBalanceChanged(final BalanceChangedDecoder decoder)
         {
-            money(decoder);
         }
 
         @Override
         public void onClosureChanged(final ClosureChangedDecoder decoder)
         {
-            reference.closure(decoder);
         }
-
-        // The remaining events store only their ledger legs and audit rows, if they have any.
 
         @Override
         public void onGenesisRecorded(final GenesisRecordedDecoder decoder)

@@ -67,21 +67,21 @@ final class RowStatementBinder
     private RowStatementBinder(final RowStatementBinder other)
     {
         packer = other.packer;
-        watcher = other.watcher;
         inserts.putAll(other.inserts);
         retentionSeconds.putAll(other.retentionSeconds);
     }
 
-    /** Returns an instance for another thread that shares the prepared statements. */
+    /** Returns an instance for another thread that shares the prepared statements, but not the watcher. */
     RowStatementBinder copy()
     {
         return new RowStatementBinder(this);
     }
 
-    /** Shows the watcher the rows that this binder and its later copies send. */
-    void watchWith(final TableWatcher tableWatcher)
+    /** Shows the watcher the rows that this binder sends. Null for none. */
+    RowStatementBinder watchedBy(final TableWatcher tableWatcher)
     {
         watcher = tableWatcher;
+        return this;
     }
 
     /**

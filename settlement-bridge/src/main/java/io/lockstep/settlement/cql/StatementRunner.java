@@ -66,7 +66,13 @@ final class StatementRunner
     /** Returns a runner that shares this one's in-flight limit, but is awaited separately. */
     StatementRunner sibling()
     {
-        return new StatementRunner(session, status, permits, beforeRepeat);
+        return sibling(status);
+    }
+
+    /** As {@link #sibling()}, for a writer with a status of its own. */
+    StatementRunner sibling(final SinkStatus ownStatus)
+    {
+        return new StatementRunner(session, ownStatus, permits, beforeRepeat);
     }
 
     /** Executes statements in any order and awaits them. After an interrupt it is unknown which were written. */

@@ -1,7 +1,11 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 
 import java.time.Instant;
@@ -56,7 +60,25 @@ final class StatisticsRowBuilder
         return RowMapper.date(time) / MONTH_OF_DATE;
     }
 
-    void trade(final TradeDecoder trade)
+    void onEvent(final EventView view)
+    {
+        switch (view.templateId())
+        {
+            case TradeDecoder.TEMPLATE_ID -> trade(view.trade());
+            case OrderAcceptedDecoder.TEMPLATE_ID ->
+                account(view.accepted().accountId(), view.accepted().instrumentId()).set("orders", 1L);
+            case OrderReplacedDecoder.TEMPLATE_ID ->
+                account(view.replaced().accountId(), view.replaced().instrumentId())
+                    .set("orders", 1L).set("canceled_orders", 1L);
+            case OrderClosedDecoder.TEMPLATE_ID -> closed(view.closed());
+            default ->
+            {
+                // No other event is counted.
+            }
+        }
+    }
+
+    private void market(final TradeDecoder trade)
     {
         final int day = RowMapper.date(batch.time());
         for (final Length length : Length.ALL)
@@ -70,6 +92,14 @@ final class StatisticsRowBuilder
             .set("trades", 1L)
             .set("first_trade_id", trade.tradeId())
             .set("last_trade_id", trade.tradeId());
+    }
+
+    private void trade(final TradeDecoder trade)
+    {
+        if (batch.owns(trade.instrumentId()))
+        {
+            market(trade);
+        }
         account(trade.buyerAccountId(), trade.instrumentId())
             .set("trades", 1L)
             .set("maker_trades", Side.BUY == trade.takerSide() ? 0L : 1L)
@@ -106,22 +136,12 @@ final class StatisticsRowBuilder
             .set("last_trade_id", trade.tradeId());
     }
 
-    void accepted(final long accountId, final int instrumentId)
+    private void closed(final OrderClosedDecoder order)
     {
-        account(accountId, instrumentId).set("orders", 1L);
-    }
-
-    void closed(final long accountId, final int instrumentId, final OrderStatus status)
-    {
-        if (OrderStatus.CANCELED == status)
+        if (OrderStatus.CANCELED == order.orderStatus())
         {
-            account(accountId, instrumentId).set("canceled_orders", 1L);
+            account(order.accountId(), order.instrumentId()).set("canceled_orders", 1L);
         }
-    }
-
-    void replaced(final long accountId, final int instrumentId)
-    {
-        account(accountId, instrumentId).set("orders", 1L).set("canceled_orders", 1L);
     }
 
     private Instant today()
@@ -131,6 +151,10 @@ final class StatisticsRowBuilder
 
     private Row account(final long accountId, final int instrumentId)
     {
+        if (!batch.owns(accountId))
+        {
+            return Row.FOREIGN;
+        }
         final int day = RowMapper.date(batch.time());
         final Row row = sums.add(Table.ACCOUNT_STATISTICS, today(), batch.eventSeq())
             .set("user_id", accountId)

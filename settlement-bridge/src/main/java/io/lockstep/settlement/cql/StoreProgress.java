@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.TableGroup;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * An immutable snapshot of the store's progress tables. In a sharded store each shard has its own progress rows, and a
@@ -103,6 +105,44 @@ final class StoreProgress
                 final List<Row> main = own(progress, CqlSink.MAIN);
                 return new SinkPosition(main.isEmpty() ? 0 : position(main.get(0)).chainId(), Checkpoint.START);
             });
+    }
+
+    /** Returns the position from which trades and balances resume, by the same rule as {@link #acknowledged}. */
+    SinkPosition trades(final String nodes)
+    {
+        return own(progress, CqlSink.TRADES).stream().filter((row) -> nodes.equals(row.getString("nodes")))
+            .map(StoreProgress::position).reduce(later(acknowledged(nodes), tradesOnDisk()), StoreProgress::later);
+    }
+
+    /** Returns the highest event of "main", whether or not a writer may resume from it. */
+    long mainSeq()
+    {
+        return own(progress, CqlSink.MAIN).stream().mapToLong((row) -> position(row).eventSeq()).max().orElse(0);
+    }
+
+    SinkPosition tradesOnDisk()
+    {
+        return later(onDisk(), position(row(CqlSink.TRADES_SYNCED)));
+    }
+
+    /** Returns the first position unless the second is beyond it. */
+    static SinkPosition later(final SinkPosition first, final SinkPosition second)
+    {
+        return second.eventSeq() > first.eventSeq() ? second : first;
+    }
+
+    /** Returns this shard's own progress row, or null. */
+    Row row(final String id)
+    {
+        return progress.get(range.rowId(id));
+    }
+
+    /** Returns whether any shard is filling the group from the first event. */
+    boolean isFilling(final TableGroup group)
+    {
+        return IntStream.rangeClosed(1, range.count())
+            .mapToObj((number) -> progress.get(new KeyRange(number, range.count()).rowId(GroupPhase.rowId(group))))
+            .anyMatch((row) -> GroupPhase.of(row).isFilling());
     }
 
     private List<Row> own(final Map<String, Row> rows, final String id)

@@ -18,7 +18,6 @@ final class TradeRowBuilder
     private final EventView view = new EventView();
     private final Map<BalanceKey, LedgerLeg> balances = new HashMap<>();
     private final RowBatch rows;
-    private final KeyRange range;
 
     private record BalanceKey(long accountId, int assetId)
     {
@@ -26,8 +25,7 @@ final class TradeRowBuilder
 
     TradeRowBuilder(final LongSupplier wallClockMs, final KeyRange range)
     {
-        this.rows = new RowBatch(wallClockMs);
-        this.range = range;
+        this.rows = new RowBatch(wallClockMs, range);
     }
 
     /** The returned list is valid until the next call. */
@@ -38,17 +36,24 @@ final class TradeRowBuilder
         for (final SettlementEvent event : batch)
         {
             view.wrap(event.buffer(), 0);
-            if (TradeDecoder.TEMPLATE_ID == view.templateId())
+            if (TradeDecoder.TEMPLATE_ID == view.templateId() && rows.owns(view.trade().tradeId()))
             {
                 rows.begin(view.header());
                 settledTrade(event, view.trade());
             }
-            LedgerLegs.forEach(view, (leg) -> balances.put(new BalanceKey(leg.accountId(), leg.assetId()), leg));
+            LedgerLegs.forEach(view, this::onLeg);
         }
         final List<Row> all = rows.finish();
         balances.values().forEach((leg) -> all.add(balance(leg)));
-        all.removeIf((row) -> !range.contains(row));
         return all;
+    }
+
+    private void onLeg(final LedgerLeg leg)
+    {
+        if (rows.owns(leg.accountId()))
+        {
+            balances.put(new BalanceKey(leg.accountId(), leg.assetId()), leg);
+        }
     }
 
     private static Row balance(final LedgerLeg leg)
@@ -65,7 +70,7 @@ final class TradeRowBuilder
 
     private void settledTrade(final SettlementEvent event, final TradeDecoder trade)
     {
-        rows.add(Table.SETTLED_TRADES)
+        rows.add(Table.SETTLED_TRADES, trade.tradeId())
             .set("trade_id", trade.tradeId())
             .set("output_sequence", rows.eventSeq())
             .set("match_seq", trade.tradeId())

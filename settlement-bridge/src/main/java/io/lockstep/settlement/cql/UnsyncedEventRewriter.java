@@ -20,7 +20,8 @@ final class UnsyncedEventRewriter implements AutoCloseable
     /** Writes consecutive events, and blocks until the store has acknowledged their rows. */
     interface Target
     {
-        void write(List<SettlementEvent> batch) throws InterruptedException;
+        /** @param isLast whether the batch ends the window. */
+        void write(List<SettlementEvent> batch, boolean isLast) throws InterruptedException;
     }
 
     private record Window(long afterSeq, SinkPosition end)
@@ -136,8 +137,8 @@ final class UnsyncedEventRewriter implements AutoCloseable
                     }
                     batch.add(event);
                 }
-                target.write(batch);
                 doneSeq += count;
+                target.write(batch, doneSeq == own.end().eventSeq());
             }
         }
     }
@@ -173,6 +174,7 @@ final class UnsyncedEventRewriter implements AutoCloseable
     @Override
     public void close()
     {
+        fail(new IllegalStateException("the writer is closed"));
         thread.interrupt();
         Threads.join(thread, JOIN_TIMEOUT_MS);
     }

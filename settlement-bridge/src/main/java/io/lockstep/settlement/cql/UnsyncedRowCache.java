@@ -5,14 +5,13 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the rows that a {@link RowMapper} reads back, until the store has fsynced them. After a replica's crash a
  * quorum read can miss such a row. An aggregate that continued from an older version would stay wrong for ever, and a
- * withdrawal would never end. Thread-safe.
+ * withdrawal would never end. Rows in flight are kept too, so a read need not wait for them. Thread-safe.
  */
 final class UnsyncedRowCache implements RowReader
 {
@@ -45,13 +44,24 @@ final class UnsyncedRowCache implements RowReader
         unsynced.values().removeIf((row) -> (Long)row.get("event_seq") <= eventSeq);
     }
 
-    /** A kept row comes after the store's version of it, and so overrides that. */
     @Override
     public List<Row> read(final Collection<RowKey> keys)
     {
-        final List<Row> kept = keys.stream().map(unsynced::get).filter(Objects::nonNull).toList();
-        final List<Row> rows = new ArrayList<>(store.read(keys));
-        rows.addAll(kept);
+        final List<Row> rows = new ArrayList<>();
+        final List<RowKey> others = new ArrayList<>();
+        for (final RowKey key : keys)
+        {
+            final Row kept = unsynced.get(key);
+            if (null != kept)
+            {
+                rows.add(kept);
+            }
+            if (null == kept || Table.WITHDRAWAL_HOLDS == key.table())
+            {
+                others.add(key);
+            }
+        }
+        rows.addAll(store.read(others));
         return rows;
     }
 }

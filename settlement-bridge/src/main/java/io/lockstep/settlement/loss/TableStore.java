@@ -3,6 +3,7 @@ package io.lockstep.settlement.loss;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.cql.GroupPhase;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.verify.Fields;
@@ -11,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,19 +32,21 @@ final class TableStore
     }
 
     private final Tables tables;
-    private final Set<TableGroup> omitted;
+    /** The groups that are omitted or still being filled. */
+    private final Set<TableGroup> incomplete = EnumSet.noneOf(TableGroup.class);
     private final List<SinkPosition> positions = new ArrayList<>();
     private long completeSeq;
 
     TableStore(final Tables tables, final Set<TableGroup> omitted)
     {
         this.tables = tables;
-        this.omitted = omitted;
+        incomplete.addAll(omitted);
         tables.scan("settlement_progress", (row) ->
         {
             positions.add(new SinkPosition(Long.parseUnsignedLong(row.text("chain_id")), new Checkpoint(
                 row.number("event_seq"), row.number("position"), Long.parseUnsignedLong(row.text("chain_hash")))));
             completeSeq = CqlSink.MAIN.equals(row.text("id")) ? row.number("event_seq") : completeSeq;
+            GroupPhase.filledGroup(row.text("id"), row.text("nodes")).ifPresent(incomplete::add);
         });
     }
 
@@ -55,7 +59,7 @@ final class TableStore
     /** The event up to which the store has all the rows that the corrections need. */
     long completeSeq()
     {
-        return omitted.contains(TableGroup.HISTORY) ? 0 : completeSeq;
+        return incomplete.contains(TableGroup.ORDERS) || incomplete.contains(TableGroup.RECORDS) ? 0 : completeSeq;
     }
 
     /** Returns the events of a range that the store has skipped, and so has no rows of. */
@@ -68,7 +72,7 @@ final class TableStore
 
     boolean hasLedger()
     {
-        return !omitted.contains(TableGroup.LEDGER);
+        return !incomplete.contains(TableGroup.LEDGER);
     }
 
     /**

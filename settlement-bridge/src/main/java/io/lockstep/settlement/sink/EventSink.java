@@ -1,6 +1,5 @@
 package io.lockstep.settlement.sink;
 
-import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
@@ -28,8 +27,27 @@ public interface EventSink extends AutoCloseable
     /** Returns the sink's name in the status page and in metrics. */
     String name();
 
-    /** Offers the journal, before the sink first opens, to a sink that rewrites events in the background. */
-    default void rereadFrom(final EventJournal journal)
+    /** Offers the events, before the sink first opens, to a sink that reads them again in the background. */
+    default void rereadFrom(final EventFeed feed)
+    {
+    }
+
+    /**
+     * Returns whether parts of the store trail {@link #append} at their own pace. Such a sink has no appended batch in
+     * flight, calls no {@link Listener}, and sets the position in its status by itself.
+     */
+    default boolean hasProjections()
+    {
+        return false;
+    }
+
+    /** Announces a reset: the events after this position follow again. */
+    default void rewind(final SinkPosition position) throws Exception
+    {
+    }
+
+    /** As {@link #skip}, for an event that was appended, and at which a projection has halted. */
+    default void skipInProjections(final long eventSeq, final String reason) throws Exception
     {
     }
 

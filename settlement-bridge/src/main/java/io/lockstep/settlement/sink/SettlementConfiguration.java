@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -138,6 +137,13 @@ public final class SettlementConfiguration
         "cql.tables.omit", Rule.matching("ledger, history or statistics, separated by commas",
         Pattern.compile("(ledger|history|statistics)( *, *(ledger|history|statistics))*")), "none",
         "table groups that are not written; must be equal on all bridges of a store");
+    private static final Setting<String> CQL_TABLES_OWN = KEYS.addOptional(
+        "cql.tables.own", Rule.matching("ledger, history, orders, records or statistics, separated by commas",
+        Pattern.compile("(ledger|history|orders|records|statistics)( *, *(ledger|history|orders|records|statistics))*")
+        ), "none", "table groups that this bridge takes over from the writer of trades; it then writes no other table");
+    private static final Setting<Long> CQL_STATISTICS_INTERVAL_MS = KEYS.add(
+        "cql.statistics.interval.ms", Rule.number(0, 60_000, "ms"), "0",
+        "minimum interval between writes of account_statistics; the position main trails by as much");
     private static final Setting<Long> BATCH_MAX_EVENTS = KEYS.add(
         "batch.max.events", Rule.number(1, 10_000, "events"), "1000", "maximum events per batch of a sink");
     private static final Setting<Long> VERIFY_WAIT_MS = KEYS.add(
@@ -434,7 +440,7 @@ public final class SettlementConfiguration
         return values.get(KAFKA_BATCH_INTERVAL_MS);
     }
 
-    /** Returns the minimum time between the starts of two batches of the backlog tables. */
+    /** Returns the minimum time between the starts of two batches of the tables other than trades and balances. */
     public long cqlBatchIntervalMs()
     {
         return values.get(CQL_BATCH_INTERVAL_MS);
@@ -446,7 +452,7 @@ public final class SettlementConfiguration
         return values.get(CQL_TRADES_INTERVAL_MS);
     }
 
-    /** Returns the limit of in-flight requests for the backlog tables: all but trades and balances. */
+    /** Returns the limit of in-flight requests for all tables but trades and balances. */
     public int cqlMaxInFlight()
     {
         return values.getInt(CQL_MAX_IN_FLIGHT);
@@ -454,10 +460,19 @@ public final class SettlementConfiguration
 
     public Set<TableGroup> cqlOmittedGroups()
     {
-        final String words = values.get(CQL_TABLES_OMIT);
-        final Set<TableGroup> groups = EnumSet.allOf(TableGroup.class);
-        groups.removeIf((group) -> null == words || !words.contains(group.word()));
-        return groups;
+        return TableGroup.parse(values.get(CQL_TABLES_OMIT));
+    }
+
+    /** Returns the only groups that this bridge writes, or none if it is a candidate for all tables. */
+    public Set<TableGroup> cqlOwnGroups()
+    {
+        return TableGroup.parse(values.get(CQL_TABLES_OWN));
+    }
+
+    /** Returns how long changed rows of account_statistics may stay in memory. */
+    public long cqlStatisticsIntervalMs()
+    {
+        return values.get(CQL_STATISTICS_INTERVAL_MS);
     }
 
     /** Returns the store's commit log sync period: how long an acknowledged write may wait for its fsync. */

@@ -99,7 +99,7 @@ public final class SinkCommands
         }
     }
 
-    void done(final Command command)
+    public void done(final Command command)
     {
         UncheckedIo.run(() -> Files.deleteIfExists(file(command)));
     }

@@ -10,14 +10,12 @@ import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.util.StoppableLoop;
 import org.agrona.CloseHelper;
-import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,29 +27,6 @@ import java.util.function.Supplier;
  */
 public final class SinkRunner extends StoppableLoop
 {
-    /** States of the runner's loop. */
-    private enum Stage
-    {
-        /** Not connected; the next step opens the sink. */
-        CLOSED,
-        /** Another bridge holds the writer lease; the runner retries periodically to acquire it. */
-        STANDING_BY,
-        /** At or beyond the end of the journal, waiting for events. */
-        WAITING,
-        /** Positioning a reader at the next event. */
-        SEEKING,
-        /** Writing batches from the journal. */
-        FOLLOWING,
-        /** Writing batches from the nodes' recording, because the journal starts after the sink's position. */
-        REFILLING,
-        /** Paused by an operator. */
-        PAUSED,
-        /** Halted until an operator intervenes. */
-        HALTED,
-        /** Halted, because the store keeps refusing the bridge. The runner tries again now and then. */
-        REFUSED
-    }
-
     private static final Logger LOG = LoggerFactory.getLogger(SinkRunner.class);
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(5);
@@ -70,7 +45,6 @@ public final class SinkRunner extends StoppableLoop
     private static final long HIDDEN_EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     /** How long the journal may lag the store, as during a journal rebuild, before the status reports it. */
     private static final long AHEAD_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final int MAX_REASON_LENGTH = 160;
     private static final int MAX_BATCH_BYTES = 1 << 20;
     /** A rebuild that names this many topics wipes all that are made from events. */
     private static final int REBUILT_TOPICS = 3;
@@ -110,6 +84,7 @@ public final class SinkRunner extends StoppableLoop
     /** A reset rewrites the events in (resetAfter, resetUntil]. Both are 0 when no reset is running. */
     private long resetAfter;
     private long resetUntil;
+    private boolean isRewindDue;
     /** The pending skip command as "eventSeq reason", or null. */
     private String skipCommand;
     private long commandsReadNs;
@@ -140,7 +115,7 @@ public final class SinkRunner extends StoppableLoop
         this.status = status;
         this.journal = journal;
         chains = new ChainChecker(journal, recording);
-        sink.rereadFrom(journal);
+        sink.rereadFrom(new EventFeed(journal, recording, journalDamaged));
         newEvents = journal.newSleeper();
         this.recording = recording;
         this.commands = commands;
@@ -212,7 +187,7 @@ public final class SinkRunner extends StoppableLoop
             catch (final Throwable ex)
             {
                 LOG.error("sink {} failed", sink.name(), ex);
-                halt(describe(ex), 0);
+                halt(FailureText.describe(ex), 0);
             }
         }
         closeAll();
@@ -280,9 +255,25 @@ public final class SinkRunner extends StoppableLoop
             commands.done(SinkCommands.Command.REBUILD);
         }
         else if (Stage.HALTED == stage && null != commands.read(SinkCommands.Command.SKIP) ||
-            0 == resetUntil && null != commands.read(SinkCommands.Command.RESET))
+            0 == resetUntil && Stage.STANDING_BY != stage && null != commands.read(SinkCommands.Command.RESET))
         {
             restart("reopens for an operator command");
+        }
+        else if (0 != status.haltedEventSeq() && Stage.HALTED != stage)
+        {
+            skipInProjections();
+        }
+    }
+
+    private void skipInProjections() throws Exception
+    {
+        skipCommand = commands.read(SinkCommands.Command.SKIP);
+        if (skippedSeq() == status.haltedEventSeq())
+        {
+            LOG.warn("ALARM sink {} skips event {}", sink.name(), skipCommand);
+            sink.skipInProjections(skippedSeq(), skipCommand.substring(skipCommand.indexOf(' ') + 1));
+            commands.done(SinkCommands.Command.SKIP);
+            skipCommand = null;
         }
     }
 
@@ -325,7 +316,11 @@ public final class SinkRunner extends StoppableLoop
     {
         position = afterReset(held);
         skipCommand = commands.read(SinkCommands.Command.SKIP);
-        status.position(position);
+        isRewindDue = 0 != resetUntil;
+        if (isRewindDue || !sink.hasProjections())
+        {
+            status.position(position);
+        }
         chains.requireClusterChain(held);
         status.synced(sink.check());
         checkedNs = System.nanoTime();
@@ -389,7 +384,7 @@ public final class SinkRunner extends StoppableLoop
             stage = Stage.REFUSED;
             return;
         }
-        final String reason = describe(ex);
+        final String reason = FailureText.describe(ex);
         if (!reason.equals(lastReason))
         {
             LOG.warn("sink {} will be reopened after a failure: {}", sink.name(), reason);
@@ -412,11 +407,20 @@ public final class SinkRunner extends StoppableLoop
 
     private void onJournalDamaged(final JournalDamagedException ex)
     {
-        LOG.warn("sink {} found the journal corrupt: {}", sink.name(), ex.getMessage());
-        journalDamaged.accept(ex.getMessage());
+        if (!isBehindJournal())
+        {
+            LOG.warn("sink {} found the journal corrupt: {}", sink.name(), ex.getMessage());
+            journalDamaged.accept(ex.getMessage());
+        }
         leave(Stage.WAITING);
         stage = Stage.WAITING;
         pause(MIN_BACKOFF_NS);
+    }
+
+    /** Returns whether the journal has dropped the sink's next event. */
+    private boolean isBehindJournal()
+    {
+        return null != position && position.eventSeq() + 1 < journal.firstEventSeq();
     }
 
     private void closeAll()
@@ -438,18 +442,6 @@ public final class SinkRunner extends StoppableLoop
         return to;
     }
 
-    private static String describe(final Throwable failure)
-    {
-        // Kafka wraps its errors, and the cause of a TLS failure is one level deeper.
-        final Throwable ex = failure instanceof ExecutionException && null != failure.getCause() ?
-            failure.getCause() : failure;
-        final String message = ex.getMessage();
-        final String text = ex.getClass().getSimpleName() + (null == message ? "" : ": " + message) +
-            (ex instanceof SslAuthenticationException && null != ex.getCause() ?
-            ": " + ex.getCause().getMessage() : "");
-        return text.length() <= MAX_REASON_LENGTH ? text : text.substring(0, MAX_REASON_LENGTH);
-    }
-
     /** Detects periodically that the store has lost acknowledged writes, which later writes would not reveal. */
     private void checkSink() throws Exception
     {
@@ -465,6 +457,7 @@ public final class SinkRunner extends StoppableLoop
                 throw ex;
             }
             checkedNs = System.nanoTime();
+            endReset();
         }
     }
 
@@ -475,7 +468,7 @@ public final class SinkRunner extends StoppableLoop
      */
     private void requireNothingInFlight(final long lastEventSeq, final RuntimeException rejection)
     {
-        if (!isFlushing() && status.position().eventSeq() < position.eventSeq())
+        if (!sink.hasProjections() && !isFlushing() && status.position().eventSeq() < position.eventSeq())
         {
             flushUntil = lastEventSeq;
             throw new IllegalStateException(
@@ -615,7 +608,7 @@ public final class SinkRunner extends StoppableLoop
 
     private Stage follow() throws Exception
     {
-        if (!reader.isCurrent())
+        if (!reader.isCurrent() || isBehindJournal())
         {
             return leave(Stage.WAITING);
         }
@@ -656,6 +649,11 @@ public final class SinkRunner extends StoppableLoop
     /** Returns false if there was nothing to write. */
     private boolean writeBatch() throws Exception
     {
+        if (isRewindDue && position.eventSeq() >= resetAfter)
+        {
+            isRewindDue = false;
+            sink.rewind(position);
+        }
         if (batch.isEmpty())
         {
             return null != heldBack && skip();
@@ -702,7 +700,12 @@ public final class SinkRunner extends StoppableLoop
     private void moveTo(final SettlementEvent event)
     {
         position = SinkPosition.after(event);
-        if (0 != resetUntil && event.eventSeq() >= resetUntil)
+        endReset();
+    }
+
+    private void endReset()
+    {
+        if (0 != resetUntil && Math.min(position.eventSeq(), status.position().eventSeq()) >= resetUntil)
         {
             resetAfter = 0;
             resetUntil = 0;
@@ -732,7 +735,10 @@ public final class SinkRunner extends StoppableLoop
         commands.done(SinkCommands.Command.SKIP);
         skipCommand = null;
         heldBack = null;
-        report(event);
+        if (!sink.hasProjections())
+        {
+            report(event);
+        }
         moveTo(event);
         return true;
     }

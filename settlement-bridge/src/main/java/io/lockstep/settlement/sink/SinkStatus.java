@@ -2,6 +2,7 @@ package io.lockstep.settlement.sink;
 
 import io.lockstep.metrics.Histogram;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +25,16 @@ public final class SinkStatus
         HALTED
     }
 
+    /**
+     * The state of one group of tables.
+     *
+     * @param haltedEventSeq 0 unless a single event has halted the group.
+     * @param isFilling whether the group is being filled from the first event. The sink's position then ignores it.
+     */
+    public record Group(String name, long eventSeq, State state, String error, long haltedEventSeq, boolean isFilling)
+    {
+    }
+
     /** Sentinel of {@link #tradesEventSeq()}: this sink does not write trades ahead of its other data. */
     public static final long NO_TRADES = -1;
 
@@ -35,6 +46,7 @@ public final class SinkStatus
     private volatile long haltedEventSeq;
     private volatile long eventTimeMs;
     private volatile long tradesEventSeq = NO_TRADES;
+    private volatile List<Group> groups = List.of();
     private final Histogram eventAges = new Histogram();
     private final AtomicLong storedEvents = new AtomicLong();
     private final AtomicInteger retryingWriters = new AtomicInteger();
@@ -99,6 +111,43 @@ public final class SinkStatus
     {
         eventTimeMs = TimeUnit.NANOSECONDS.toMillis(clusterTimeNs);
         position = value;
+    }
+
+    /** Sets the position of a sink with projections, and counts the events up to it as one batch. */
+    public void advance(final String sink, final SinkPosition value, final long clusterTimeNs, final int events)
+    {
+        wrote(value, clusterTimeNs);
+        stored(events);
+        EventLogger.stored(sink, value.eventSeq(), events);
+    }
+
+    public void groups(final List<Group> value)
+    {
+        groups = value;
+    }
+
+    /** Returns the groups of tables that trail the trades. The list is empty while the sink is closed. */
+    public List<Group> groups()
+    {
+        return groups;
+    }
+
+    /** Returns the group whose failure stands for the sink's state, or null. */
+    private Group failedGroup()
+    {
+        Group failed = null;
+        if (State.RUNNING == state || State.STANDBY == state)
+        {
+            for (final Group group : groups)
+            {
+                if (State.HALTED == group.state && (null == failed || State.HALTED != failed.state) ||
+                    State.RETRYING == group.state && null == failed)
+                {
+                    failed = group;
+                }
+            }
+        }
+        return failed;
     }
 
     /** Sets the last event whose trade and balances are stored. */
@@ -173,18 +222,21 @@ public final class SinkStatus
 
     public State state()
     {
-        return state;
+        final Group failed = failedGroup();
+        return null == failed ? state : failed.state;
     }
 
     /** Returns the event at which the sink has halted, or 0 if it has not, or if no single event is the cause. */
     public long haltedEventSeq()
     {
-        return State.HALTED == state ? haltedEventSeq : 0;
+        final Group failed = failedGroup();
+        return null != failed ? failed.haltedEventSeq : State.HALTED == state ? haltedEventSeq : 0;
     }
 
     /** Returns the reason why the sink is not running, or an empty string. */
     public String error()
     {
-        return error;
+        final Group failed = failedGroup();
+        return null == failed ? error : "tables " + failed.name + ": " + failed.error;
     }
 }

@@ -3,8 +3,11 @@ package io.lockstep.settlement.verify;
 import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSink;
+import io.lockstep.settlement.cql.GroupPhase;
 import io.lockstep.settlement.sink.TableGroup;
 
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,17 +29,13 @@ final class ControlTablesCheck
     static final List<String> TABLES =
         List.of(PROGRESS, COVERAGE, "schema_version", "settlement_writer", "skipped_events");
 
-    private static final Map<String, TableGroup> GROUPS_BY_COVERAGE = Map.of(
-        CqlSink.MAIN, TableGroup.HISTORY, CoverageTracker.ORDERS, TableGroup.HISTORY,
-        CoverageTracker.SUMS, TableGroup.STATISTICS, CoverageTracker.LEDGER, TableGroup.LEDGER,
-        CoverageTracker.AUDIT, TableGroup.HISTORY);
-
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private final Map<String, Set<String>> ids = new HashMap<>();
     private final StreamCheck stream;
     private final EventModel model;
     private final RowPresencePolicy scope;
     private final Map<String, Check> unlessLater = new HashMap<>();
+    private final Set<TableGroup> filling = EnumSet.noneOf(TableGroup.class);
     private long newestSeq;
 
     ControlTablesCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
@@ -89,6 +88,7 @@ final class ControlTablesCheck
     private void progress(final ControlRow row)
     {
         final long eventSeq = row.eventSeq(CqlSink.MAIN.equals(row.id) ? stream.size() : 0);
+        GroupPhase.filledGroup(row.id, row.fields.text("nodes")).ifPresent(filling::add);
         row.expect("chain_id", Long.toUnsignedString(stream.chainId()));
         row.require("nodes", null != row.fields.get("nodes"), "a text");
         row.require("updated_at", row.fields.number("updated_at") > 0, "a time");
@@ -102,8 +102,17 @@ final class ControlTablesCheck
     private void coverage(final ControlRow row)
     {
         scope.onCoverage(row.fields);
-        final TableGroup group = GROUPS_BY_COVERAGE.get(row.id);
-        final long eventSeq = row.eventSeq(null == group || scope.isOmitted(group) ? 0 : stream.size());
+        final TableGroup group = Arrays.stream(TableGroup.values())
+            .filter((each) -> CoverageTracker.idsOf(each).contains(row.id)).findFirst().orElse(null);
+        final boolean isWritten = null != group && !scope.isOmitted(group);
+        final boolean isFilling =
+            isWritten && filling.contains(group) && row.fields.number("event_seq") < stream.size();
+        if (isFilling)
+        {
+            scope.onFilling(row.id);
+            row.check.tally("of " + group.word() + ", which is still being filled and may lack rows", 1);
+        }
+        final long eventSeq = row.eventSeq(isWritten && !isFilling ? stream.size() : 0);
         final long sinceSeq = row.fields.number("since_seq");
         row.require("since_seq", sinceSeq >= 1 && (eventSeq < 0 || sinceSeq <= eventSeq + 1), "1 to event_seq + 1");
         if (stream.isInRange(sinceSeq) && sinceSeq <= eventSeq)

@@ -27,6 +27,8 @@ final class RowPresencePolicy
     private static final Set<Table> SUMS = Set.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS);
     private static final Set<String> AUDIT_TABLES =
         Set.of(Table.AUDIT_EVENTS.cqlName(), Table.REJECTED_COMMANDS.cqlName());
+    private static final Set<String> ORDER_TABLES =
+        Set.of(Table.MARKET_TRADES.cqlName(), Table.ORDER_HISTORY.cqlName());
     private static final Coverage COMPLETE = new Coverage(1, Long.MIN_VALUE);
     private static final Coverage UNKNOWN = new Coverage(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -65,6 +67,12 @@ final class RowPresencePolicy
         coverages.put(row.text("id"), new Coverage(sinceSeq, hasBegun ? row.number("since_at") : Long.MAX_VALUE));
     }
 
+    /** Records that the tables of this coverage are being filled, so that any row may be missing. */
+    void onFilling(final String id)
+    {
+        coverages.put(id, UNKNOWN);
+    }
+
     boolean isOmitted(final TableGroup group)
     {
         return omittedGroups.contains(group);
@@ -97,11 +105,9 @@ final class RowPresencePolicy
         final Coverage sums = coverage(CoverageTracker.SUMS);
         return switch (row.table())
         {
-            case MARKET_TRADES, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID ->
-                row.lastSeq() >= coverage(CqlSink.MAIN).sinceSeq;
-            case AUDIT_EVENTS, REJECTED_COMMANDS -> row.lastSeq() >= coverage(CoverageTracker.AUDIT).sinceSeq;
-            case FILLED_BUCKETS -> row.lastSeq() >=
-                coverage(AUDIT_TABLES.contains(row.text("of_table")) ? CoverageTracker.AUDIT : CqlSink.MAIN).sinceSeq;
+            case MARKET_TRADES, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, ORDERS_BY_CLIENT_ID, AUDIT_EVENTS,
+                REJECTED_COMMANDS -> row.lastSeq() >= historySinceSeq(row.table().cqlName());
+            case FILLED_BUCKETS -> row.lastSeq() >= historySinceSeq(row.text("of_table"));
             case DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS -> row.firstSeq() >= sums.sinceSeq;
             case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS -> sums.sinceSeq <= 1 || row.beginMs() > sums.sinceMs;
             // The coverage rows of orders and ledger exist only in a store that has ever omitted those tables.
@@ -114,6 +120,17 @@ final class RowPresencePolicy
                 row.firstSeq() >= coverages.getOrDefault(CoverageTracker.LEDGER, COMPLETE).sinceSeq;
             default -> true;
         };
+    }
+
+    private long historySinceSeq(final String table)
+    {
+        final long auditSeq = coverage(CoverageTracker.AUDIT).sinceSeq;
+        if (ORDER_TABLES.contains(table) || Table.ORDERS_BY_CLIENT_ID.cqlName().equals(table))
+        {
+            return isOmitted(TableGroup.ORDERS) ? Long.MAX_VALUE : coverage(CqlSink.MAIN).sinceSeq;
+        }
+        // The money tables are older than the audit tables, and are written with them.
+        return AUDIT_TABLES.contains(table) ? auditSeq : Math.min(auditSeq, coverage(CqlSink.MAIN).sinceSeq);
     }
 
     boolean isRequired(final ExpectedRow row)

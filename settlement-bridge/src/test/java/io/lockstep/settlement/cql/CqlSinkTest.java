@@ -8,9 +8,11 @@ import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.ListedEvents;
 import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
@@ -38,8 +40,6 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -166,48 +166,9 @@ class CqlSinkTest
         assertEquals(List.of(), broken(configuration));
     }
 
-    private static long progress(final SettlementConfiguration configuration, final String id)
-    {
-        try (CqlSession session = CqlSessions.open(configuration))
-        {
-            return PagedRowReader.one(session, SimpleStatement.newInstance("SELECT event_seq FROM " +
-                configuration.cqlKeyspace() + ".settlement_progress WHERE id = ?", id)).getLong(0);
-        }
-    }
-
     private long expectedRows(final Table table)
     {
         return new RowMapper().map(events).stream().filter((row) -> row.table() == table).count();
-    }
-
-    @Test
-    void shouldWriteTradesAndBalancesWhileTheOtherTablesAreStuck() throws Exception
-    {
-        final SettlementConfiguration configuration = configuration("ahead");
-        final CompletableFuture<Void> released = new CompletableFuture<>();
-        final List<Long> durable = new CopyOnWriteArrayList<>();
-        try (CqlSink sink = new CqlSink(configuration, status, "test", KeyRange.ALL, (point) -> released.join()))
-        {
-            sink.open();
-            for (int i = 0; i < events.size(); i += 500)
-            {
-                sink.append(
-                    events.subList(i, Math.min(i + 500, events.size())), (last, count) -> durable.add(last.eventSeq()));
-            }
-            assertEquals(0, sink.check().eventSeq());
-            assertEquals(events.size(), status.tradesEventSeq());
-            assertEquals(events.size(), progress(configuration, CqlSink.TRADES));
-            assertEquals(0, progress(configuration, CqlSink.MAIN));
-            assertEquals(expectedRows(Table.SETTLED_TRADES), count(configuration, "settled_trades"));
-            assertEquals(expectedRows(Table.BALANCES), count(configuration, "balances"));
-            assertEquals(List.of(), durable);
-
-            released.complete(null);
-            sink.flush();
-            assertEquals(events.size(), progress(configuration, CqlSink.MAIN));
-            assertEquals(events.size(), durable.get(durable.size() - 1));
-        }
-        assertEquals(List.of(), broken(configuration));
     }
 
     @Test
@@ -335,7 +296,7 @@ class CqlSinkTest
             journaled.forEach((event) -> journal.append(event.buffer(), 0, event.bytes().length, event.eventSeq(),
                 event.position(), event.chainHash(), event.chainId()));
             sink = new CqlSink(configuration, status, "test", KeyRange.ALL, (point) -> {}, (session) -> this);
-            sink.rereadFrom(journal);
+            sink.rereadFrom(new EventFeed(journal, new ListedEvents(events), (reason) -> {}));
             sink.open();
         }
 
@@ -413,9 +374,9 @@ class CqlSinkTest
     {
         try (ReplicatedStore store = new ReplicatedStore("replica_fork", EventStreamFixture.random(6, 1_000).events()))
         {
-            write(store.sink, 0, 500);
+            store.sink.append(events.subList(0, 500), null);
             store.changeCount++;
-            write(store.sink, 500, 600);
+            store.sink.append(events.subList(500, 600), null);
             await().atMost(60, TimeUnit.SECONDS).pollInSameThread().untilAsserted(() -> assertEquals(
                 "the latest events cannot be rewritten: the journal lacks events from 1 to 600",
                 assertThrows(IllegalStateException.class, store.sink::check).getMessage()));

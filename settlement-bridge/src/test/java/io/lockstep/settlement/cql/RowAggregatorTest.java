@@ -6,6 +6,7 @@ import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -18,12 +19,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests candles, daily statistics, and the state of deposits and withdrawals. */
@@ -271,9 +274,73 @@ class RowAggregatorTest
     }
 
     @Test
+    void shouldReadNoSumOfAPeriodThatItHasSeenFromItsStart()
+    {
+        final List<SettlementEvent> events = every(71, EventStreamFixture.random(1, 3_000).events());
+        final RowsInMemory store = writtenOnce(events.subList(0, 100));
+        final List<RowKey> read = new ArrayList<>();
+        final RowMapper mapper = new RowMapper(System::currentTimeMillis, (keys) ->
+        {
+            keys.stream().filter((key) -> Table.ACCOUNT_STATISTICS == key.table()).forEach(read::add);
+            return store.read(keys);
+        }, KeyRange.ALL);
+        for (int i = 100; i < events.size(); i += 100)
+        {
+            mapper.map(events.subList(i, Math.min(events.size(), i + 100))).forEach(store::write);
+        }
+        assertEquals(Set.of(RowMapper.date(timeOf(events.get(100)))),
+            Set.copyOf(read.stream().map((key) -> key.values().get(2)).toList()), "only the first day is read");
+        assertEquals(writtenOnce(events).lines(), store.lines());
+    }
+
+    /** Memory holds two accounts' sums. */
+    @Test
+    void shouldHoldSumsForTheIntervalAndReadThoseThatItHasEvicted()
+    {
+        final RowsInMemory store = new RowsInMemory();
+        final RowAggregator sums = new RowAggregator(store, 2, 1_000);
+        final long startNs = System.nanoTime();
+        final List<Integer> released = new ArrayList<>();
+        int eventSeq = 0;
+        for (final long accountId : new long[]{1, 1, 1, 2, 3, 1})
+        {
+            sums.begin(Instant.MIN);
+            sums.onEvent(++eventSeq, Instant.EPOCH);
+            final Row part = sums.add(Table.ACCOUNT_STATISTICS, Instant.EPOCH, eventSeq)
+                .set("user_id", accountId).set("month", 197001).set("day", 19700101).set("instrument_id", 1);
+            Arrays.fill(part.values(), part.table().primaryKeyColumns(), part.values().length - 1, 1L);
+            assertTrue(sums.finish().isEmpty());
+            final List<Row> rows = sums.release(false, startNs);
+            rows.forEach(store::write);
+            released.add(rows.size());
+        }
+        assertEquals(List.of(1, 0, 0, 2, 0, 2), released);
+        assertEquals(4L, store.read(List.of(RowKey.of(Table.ACCOUNT_STATISTICS, 1L, 197001))).get(0).get("orders"));
+    }
+
+    @Test
+    void shouldNotBeCompleteWhileItHoldsSums()
+    {
+        final List<SettlementEvent> events = EventStreamFixture.random(1, 1_000).events();
+        final SettlementEvent last = events.get(events.size() - 1);
+        final Projection projection = new RowMapper(System::currentTimeMillis, RowReader.NONE, KeyRange.ALL,
+            EnumSet.allOf(TableGroup.class), TimeUnit.HOURS.toMillis(1)).asProjection();
+        final RowsInMemory store = new RowsInMemory();
+        for (final List<SettlementEvent> batch : List.of(events.subList(0, 500), events.subList(500, events.size())))
+        {
+            projection.map(batch, Instant.MIN).forEach(store::write);
+            projection.release(false).forEach(store::write);
+        }
+        assertNull(projection.complete(last));
+        projection.release(true).forEach(store::write);
+        assertEquals(last, projection.complete(last));
+        assertEquals(writtenOnce(events).lines(), store.lines());
+    }
+
+    @Test
     void shouldCountBeyond64Bits()
     {
-        final RowAggregator sums = new RowAggregator(RowReader.NONE, KeyRange.ALL);
+        final RowAggregator sums = new RowAggregator(RowReader.NONE, 10, 0);
         Row sum = null;
         for (int i = 1; i <= 3; i++)
         {

@@ -380,7 +380,7 @@ class CorrectionsTest
             {
                 case "no audit trail" -> restore.unauditedTables(lastSeq);
                 case "no history tables" ->
-                    new TableStore(new MemoryTables(restore.lost)::scan, Set.of(TableGroup.HISTORY));
+                    new TableStore(new MemoryTables(restore.lost)::scan, Set.of(TableGroup.ORDERS));
                 default -> restore.tablesThatSkipped(lastSeq);
             };
 

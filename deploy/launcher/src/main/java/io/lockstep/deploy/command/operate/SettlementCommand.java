@@ -11,6 +11,7 @@ import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.json.Json;
 import io.lockstep.settings.Endpoint;
 import io.lockstep.settings.Rule;
 import io.lockstep.status.BridgeStatus;
@@ -25,6 +26,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -86,9 +88,22 @@ public final class SettlementCommand extends BaseCommand
             return settings.find("cql.ranges", Rule.number(1, MAX_SHARDS, "shards")).orElse(1L).intValue();
         }
 
+        /** @param sink may end in a dot and a group of tables. */
         Stage stage(final String sink)
         {
-            return new BridgeStatus(StatusPageClient.get(status.host(), status.port(), "/status").fields()).stage(sink);
+            final int dot = sink.indexOf('.');
+            return new BridgeStatus(dot < 0 ? page() : groups(sink.substring(0, dot))).stage(sink.substring(dot + 1));
+        }
+
+        /** Returns the sink's groups of tables by name, or none while it is closed. */
+        Map<String, Object> groups(final String sink)
+        {
+            return Json.asObject(Json.asObject(page().get(sink)).get("tables"));
+        }
+
+        private Map<String, Object> page()
+        {
+            return StatusPageClient.get(status.host(), status.port(), "/status").fields();
         }
     }
 
@@ -106,6 +121,14 @@ public final class SettlementCommand extends BaseCommand
         private Integer number;
     }
 
+    /** Picocli mixin for {@code --tables}. */
+    static final class Tables
+    {
+        @Option(names = "--tables", paramLabel = "GROUP",
+            description = "Only this group of cql's tables, such as orders, ledger or statistics. Default: the store")
+        private String group;
+    }
+
     @Command(name = "pause", mixinStandardHelpOptions = true,
         description = "Stop writing to a store until it is resumed. The pause survives restarts of the bridge.")
     @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.EACH, writesData = true)
@@ -114,10 +137,11 @@ public final class SettlementCommand extends BaseCommand
         @Parameters(paramLabel = "kafka|cql") final Store store,
         @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "by an operator",
             description = "Shown in the status. Default: ${DEFAULT-VALUE}") final String reason,
-        @Mixin final Shard shard)
+        @Mixin final Shard shard,
+        @Mixin final Tables tables)
     {
         final Bridge bridge = Bridge.of(option);
-        final List<String> sinks = sinks(bridge, store, shard);
+        final List<String> sinks = sinks(bridge, store, shard, tables);
         sinks.forEach((sink) -> bridge.requests.give(sink, "pause", reason));
         final Predicate<String> isPaused = (sink) -> State.PAUSED == bridge.stage(sink).state();
         final boolean paused = Await.until(PAUSED_WITHIN_MS, () -> sinks.stream().allMatch(isPaused));
@@ -130,10 +154,10 @@ public final class SettlementCommand extends BaseCommand
     @RunsOnHost(role = Role.BRIDGE, reason = CONTROL_FILES, choice = Choice.EACH, writesData = true)
     int resume(
         @Mixin final BridgeOption option, @Parameters(paramLabel = "kafka|cql") final Store store,
-        @Mixin final Shard shard)
+        @Mixin final Shard shard, @Mixin final Tables tables)
     {
         final Bridge bridge = Bridge.of(option);
-        return order(bridge, sinks(bridge, store, shard), "resume", "");
+        return order(bridge, sinks(bridge, store, shard, tables), "resume", "");
     }
 
     @Command(name = "reset", mixinStandardHelpOptions = true, sortOptions = false,
@@ -237,6 +261,24 @@ public final class SettlementCommand extends BaseCommand
         final Scanner in = new Scanner(System.in);
         require(in.hasNextLine() && "yes".equals(in.nextLine().strip()),
             "not confirmed, so nothing was done; --yes skips the prompt");
+    }
+
+    private List<String> sinks(final Bridge bridge, final Store store, final Shard shard, final Tables tables)
+    {
+        final List<String> sinks = sinks(bridge, store, shard);
+        if (null == tables.group)
+        {
+            return sinks;
+        }
+        require(Store.CQL == store, "--tables: only cql has tables");
+        for (final String sink : sinks)
+        {
+            final Map<String, Object> groups = bridge.groups(sink);
+            require(!groups.isEmpty(), "--tables: " + sink + " reports no groups: " + note(bridge.stage(sink)));
+            require(groups.containsKey(tables.group),
+                "--tables: must be one of " + String.join(", ", groups.keySet()) + ", not " + tables.group);
+        }
+        return sinks.stream().map((sink) -> sink + "." + tables.group).toList();
     }
 
     private List<String> sinks(final Bridge bridge, final Store store, final Shard shard)

@@ -36,6 +36,9 @@ class SettlementCommandTest
     @CsvSource(delimiter = '|', textBlock = """
         pause cql                                | 0 | cql-2.pause cql-3.pause cql.pause
         pause cql --shard 2                      | 0 | cql-2.pause
+        pause cql --shard 2 --tables orders      | 0 | cql-2.orders.pause
+        pause cql --tables trades                | 2 | ''
+        pause kafka --tables orders              | 2 | ''
         pause kafka                              | 0 | kafka.pause
         reset cql --to-seq 1 --yes               | 0 | cql-2.reset cql.reset
         pause cql --shard 4                      | 2 | ''
@@ -47,7 +50,8 @@ class SettlementCommandTest
     {
         final Path journal = Files.createDirectory(dir.resolve("journal"));
         final Function<String, Object> stage = (sink) -> Files.exists(journal.resolve(sink + ".pause")) ?
-            Map.of("state", "PAUSED") : Map.of("state", "cql-3".equals(sink) ? "STANDBY" : "RUNNING");
+            Map.of("state", "PAUSED") : Map.of("state", "cql-3".equals(sink) ? "STANDBY" : "RUNNING", "tables", Map.of(
+            "orders", Map.of("state", Files.exists(journal.resolve(sink + ".orders.pause")) ? "PAUSED" : "RUNNING")));
         try (StatusServer bridge = new StatusServer("127.0.0.1", 0, StatusServer.TEXT, () -> null)
             .page("/status", StatusServer.JSON, () -> Json.write(
             Stream.of("kafka", "cql", "cql-2", "cql-3").collect(Collectors.toMap((sink) -> sink, stage)))).start())

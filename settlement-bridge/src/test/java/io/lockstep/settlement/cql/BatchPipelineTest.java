@@ -3,7 +3,6 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.sink.SinkHaltedException;
@@ -20,6 +19,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -27,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Uses a fake store whose acknowledgements the test controls. Batches have ten events. */
 @Timeout(30)
-class BacklogWriterTest implements BacklogWriter.Target
+class BatchPipelineTest implements BatchPipeline.Source, BatchPipeline.Target
 {
     private static final List<SettlementEvent> EVENTS = EventStreamFixture.random(1, 40).events();
 
@@ -37,43 +39,66 @@ class BacklogWriterTest implements BacklogWriter.Target
         getClass().getClassLoader(), new Class<?>[]{CqlSession.class}, (proxy, method, arguments) ->
         unanswered.computeIfAbsent(((SimpleStatement)arguments[0]).getQuery(), (key) -> new CompletableFuture<>()));
     private final SinkStatus status = new SinkStatus();
-    private final EventBacklog backlog = new EventBacklog(1 << 20, 10, 0);
-    private final BacklogWriter writer =
-        new BacklogWriter("test", backlog, new StatementRunner(session, status, 8, Thread::yield), this);
-    private volatile boolean isReadingStore;
+    private final BatchPipeline pipeline =
+        new BatchPipeline(this, this, new StatementRunner(session, status, 8, Thread::yield));
+    private final FutureTask<Void> run = new FutureTask<>(() ->
+    {
+        pipeline.run();
+        return null;
+    });
+    private final Thread thread = new Thread(run);
+    private int available;
+    private int read;
+    private boolean isHolding;
 
     @Override
-    public void sendRows(final List<SettlementEvent> batch, final StatementRunner runner) throws InterruptedException
+    public List<SettlementEvent> poll(final boolean isBusy)
     {
-        if (isReadingStore)
+        final int from = read;
+        read = Math.min(available, read + 10);
+        return EVENTS.subList(from, read);
+    }
+
+    @Override
+    public void idle()
+    {
+        LockSupport.park();
+    }
+
+    @Override
+    public BatchPipeline.Progress send(
+        final List<SettlementEvent> batch, final boolean isLast, final StatementRunner runner)
+        throws InterruptedException
+    {
+        final long lastSeq = read;
+        if (isLast && isHolding)
         {
-            writer.awaitEarlierRows();
+            isHolding = false;
+            runner.send(SimpleStatement.newInstance("held rows"));
         }
-        runner.send(SimpleStatement.newInstance("rows " + batch.get(batch.size() - 1).eventSeq()));
-    }
-
-    @Override
-    public Statement<?> progress(final SettlementEvent last)
-    {
-        return SimpleStatement.newInstance("progress " + last.eventSeq());
-    }
-
-    @Override
-    public void onProgress(final SettlementEvent last, final int events)
-    {
-        durable.add(last.eventSeq());
+        else if (batch.isEmpty())
+        {
+            return null;
+        }
+        else
+        {
+            runner.send(SimpleStatement.newInstance("rows " + lastSeq));
+        }
+        return isHolding ? (next) -> {} :
+            (next) -> next.send(SimpleStatement.newInstance("progress " + lastSeq), () -> durable.add(lastSeq));
     }
 
     @AfterEach
-    void close()
+    void close() throws InterruptedException
     {
-        writer.close();
+        thread.interrupt();
+        thread.join();
     }
 
-    private void start(final int events) throws InterruptedException
+    private void start(final int events)
     {
-        backlog.put(EVENTS.subList(0, events));
-        writer.start();
+        available = events;
+        thread.start();
     }
 
     /** Waits until the writer is blocked with exactly these statements in flight. */
@@ -81,8 +106,7 @@ class BacklogWriterTest implements BacklogWriter.Target
     {
         await().untilAsserted(() ->
         {
-            assertEquals(Thread.State.WAITING, Thread.getAllStackTraces().keySet().stream()
-                .filter((thread) -> "test".equals(thread.getName())).findFirst().orElseThrow().getState());
+            assertEquals(Thread.State.WAITING, thread.getState());
             assertEquals(Set.of(statements), unanswered.keySet());
         });
     }
@@ -109,18 +133,26 @@ class BacklogWriterTest implements BacklogWriter.Target
         acknowledge("progress 20");
         expect("progress 30");
         acknowledge("progress 30");
-        backlog.flush();
+        expect();
         assertEquals(List.of(10L, 20L, 30L), durable);
     }
 
     @Test
-    void shouldNotReadTheStoreWhileEarlierRowsAreInFlight() throws InterruptedException
+    void shouldStoreHeldRowsBeforeItFinishes() throws Exception
     {
-        isReadingStore = true;
-        start(20);
+        isHolding = true;
+        start(10);
         expect("rows 10");
         acknowledge("rows 10");
-        expect("rows 20", "progress 10");
+        expect();
+        pipeline.finish();
+        LockSupport.unpark(thread);
+        expect("held rows");
+        acknowledge("held rows");
+        expect("progress 10");
+        acknowledge("progress 10");
+        run.get();
+        assertEquals(List.of(10L), durable);
     }
 
     @Test
@@ -130,8 +162,7 @@ class BacklogWriterTest implements BacklogWriter.Target
         expect("rows 10", "rows 20");
         acknowledge("rows 20");
         unanswered.remove("rows 10").completeExceptionally(new InvalidQueryException(null, "no such column"));
-        assertThrows(SinkHaltedException.class, backlog::flush);
-        assertThrows(SinkHaltedException.class, () -> backlog.put(EVENTS.subList(20, 30)));
+        assertEquals(SinkHaltedException.class, assertThrows(ExecutionException.class, run::get).getCause().getClass());
         assertEquals(Set.of(), unanswered.keySet());
         assertEquals(List.of(), durable);
     }
@@ -149,17 +180,5 @@ class BacklogWriterTest implements BacklogWriter.Target
         acknowledge("rows 10");
         expect("progress 10");
         assertEquals(SinkStatus.State.RUNNING, status.state());
-    }
-
-    @Test
-    void shouldReportNothingAfterItWasClosed() throws InterruptedException
-    {
-        start(10);
-        expect("rows 10");
-        acknowledge("rows 10");
-        expect("progress 10");
-        writer.close();
-        acknowledge("progress 10");
-        assertEquals(List.of(), durable);
     }
 }

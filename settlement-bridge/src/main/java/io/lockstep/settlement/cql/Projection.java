@@ -1,0 +1,65 @@
+package io.lockstep.settlement.cql;
+
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.TableGroup;
+import io.lockstep.settlement.source.SettlementEvent;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Turns events into the rows of one group of tables, for one shard. A new group needs a {@link TableGroup}, its
+ * tables, a coverage id in {@link CoverageTracker#idsOf}, and a case in {@link #of}.
+ * <p>
+ * An instance gets consecutive events, except those that an operator has skipped. It starts after event 0, after the
+ * target of a reset, or after any event up to which the group was complete. It may be dropped at any time, and another
+ * instance may write the same events meanwhile. So rewriting must be harmless. Single-threaded.
+ */
+interface Projection
+{
+    /**
+     * @param store reads the rows that earlier instances have written.
+     * @param isRewrite whether the instance repeats events after a store node's crash, beside the first writer.
+     */
+    static Projection of(
+        final TableGroup group,
+        final SettlementConfiguration configuration,
+        final KeyRange range,
+        final RowReader store,
+        final boolean isRewrite)
+    {
+        return new RowMapper(System::currentTimeMillis, store, range, Set.of(group),
+            isRewrite ? 0 : configuration.cqlStatisticsIntervalMs()).asProjection();
+    }
+
+    /**
+     * Returns the rows to write now. The list is valid until the next call.
+     *
+     * @param batch not empty.
+     * @param wholeAfter the tables lack events up to this time.
+     */
+    List<Row> map(List<SettlementEvent> batch, Instant wholeAfter);
+
+    /**
+     * Returns the rows that were held back and are due. Called after each batch, and several times a second while
+     * there is none.
+     *
+     * @param isUrgent whether all rows are due, because the instance is about to be dropped.
+     */
+    default List<Row> release(final boolean isUrgent)
+    {
+        return List.of();
+    }
+
+    /**
+     * Returns the last event whose rows have all been returned, or null if that has not changed. It becomes the
+     * group's position once those rows are stored. Called after each {@link #release}.
+     *
+     * @param last the last event that was mapped or skipped.
+     */
+    default SettlementEvent complete(final SettlementEvent last)
+    {
+        return last;
+    }
+}

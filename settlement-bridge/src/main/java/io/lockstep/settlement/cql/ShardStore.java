@@ -1,0 +1,45 @@
+package io.lockstep.settlement.cql;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import io.lockstep.settlement.sink.EventFeed;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What the writers of one open shard share.
+ *
+ * @param name the sink's.
+ * @param statements each thread takes a copy.
+ * @param feed null if the sink's caller hands over every event itself.
+ */
+record ShardStore(
+    String name,
+    CqlSession session,
+    SettlementConfiguration configuration,
+    KeyRange range,
+    RowStatementBinder statements,
+    NodeWatcher nodes,
+    EventFeed feed)
+{
+    /**
+     * An acknowledged write is on disk after this many commit log sync periods, because a store blocks writes when its
+     * fsync is late. ScyllaDB blocks them after two periods.
+     */
+    private static final long SYNC_PERIODS = 3;
+
+    long syncDelayNs()
+    {
+        return SYNC_PERIODS * TimeUnit.MILLISECONDS.toNanos(configuration.cqlSyncPeriodMs());
+    }
+
+    StoreProgress progress()
+    {
+        return StoreProgress.read(session, configuration.cqlKeyspace(), range);
+    }
+
+    RowReader newReader()
+    {
+        return new CqlRowReader(session, configuration.cqlKeyspace());
+    }
+}

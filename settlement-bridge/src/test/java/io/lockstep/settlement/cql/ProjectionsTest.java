@@ -1,0 +1,397 @@
+package io.lockstep.settlement.cql;
+
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.ListedEvents;
+import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkCommands;
+import io.lockstep.settlement.sink.SinkCommands.Command;
+import io.lockstep.settlement.sink.SinkRunner;
+import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.SinkStatus.State;
+import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.settlement.verify.Check;
+import io.lockstep.settlement.verify.EventModel;
+import io.lockstep.settlement.verify.StoreCheck;
+import io.lockstep.settlement.verify.StoreReader;
+import io.lockstep.settlement.verify.StreamCheck;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Runs the CQL sink as a bridge does. Creating a keyspace takes seconds, so each test has several acts. */
+@Tag("system")
+@Timeout(300)
+class ProjectionsTest
+{
+    private static final int EVENTS = 2_000;
+    private static SecuredStore store;
+
+    @TempDir
+    private Path directory;
+
+    private List<SettlementEvent> events = EventStreamFixture.random(5, EVENTS).events().subList(0, EVENTS);
+    private String keyspace;
+    private volatile Consumer<CqlSink.FailPoint> failPoints = (point) -> {};
+
+    @BeforeAll
+    static void startStore() throws Exception
+    {
+        store = SecuredStore.get();
+    }
+
+    /** Its journal is new, and starts after an event. The nodes have all events. */
+    private final class Bridge implements AutoCloseable
+    {
+        private final Path folder;
+        private final EventJournal journal;
+        private final List<SinkRunner> runners = new ArrayList<>();
+        private int journaled;
+
+        private Bridge(final String name, final int afterSeq, final String... settings) throws Exception
+        {
+            folder = Files.createDirectories(directory.resolve(name));
+            final List<String> all = new ArrayList<>(List.of(settings));
+            all.addAll(List.of("journal.dir", folder.toString(), "batch.max.events", "50"));
+            final SettlementConfiguration configuration =
+                store.direct(SecuredStore.BRIDGE, keyspace, all.toArray(String[]::new));
+            journal = EventJournal.open(Files.createTempDirectory(folder, "journal"));
+            journaled = afterSeq;
+            for (int number = 1; number <= configuration.cqlRanges(); number++)
+            {
+                final SinkStatus status = new SinkStatus();
+                final CqlSink sink = new CqlSink(configuration, status, name,
+                    new KeyRange(number, configuration.cqlRanges()), (point) -> failPoints.accept(point));
+                final SinkRunner runner = new SinkRunner(sink, status, journal, new ListedEvents(events),
+                    new SinkCommands(folder, sink.name()), status::halted, 50).trustingJournal();
+                runners.add(runner);
+                runner.start();
+                until(() -> !status.groups().isEmpty());
+            }
+        }
+
+        private void receive(final int lastSeq)
+        {
+            events.subList(journaled, lastSeq).forEach((event) -> journal.append(event.buffer(), 0,
+                event.bytes().length, event.eventSeq(), event.position(), event.chainHash(), event.chainId()));
+            journaled = lastSeq;
+            journal.wakeReaders();
+        }
+
+        private void settle(final int lastSeq)
+        {
+            receive(lastSeq);
+            until(() -> lastSeq == progress("main") && lastSeq == status().position().eventSeq());
+        }
+
+        private SinkStatus status()
+        {
+            return runners.get(0).status();
+        }
+
+        private SinkStatus.Group group(final String name)
+        {
+            return status().groups().stream().filter((group) -> name.equals(group.name())).findFirst().orElseThrow();
+        }
+
+        private void order(final String sink, final Command command, final String text)
+        {
+            new SinkCommands(folder, sink).issue(command, text);
+        }
+
+        @Override
+        public void close()
+        {
+            CloseHelper.closeAll(runners);
+            journal.close();
+        }
+    }
+
+    private void use(final String name)
+    {
+        keyspace = name;
+        store.createKeyspace(name);
+    }
+
+    private static void until(final Callable<Boolean> condition)
+    {
+        await().atMost(90, TimeUnit.SECONDS).pollInterval(200, TimeUnit.MILLISECONDS).ignoreExceptions()
+            .until(condition);
+    }
+
+    private long number(final String query)
+    {
+        final com.datastax.oss.driver.api.core.cql.Row row =
+            PagedRowReader.one(store.admin(), SimpleStatement.newInstance(query.replace("KS", keyspace)));
+        return null == row ? -1 : row.getLong(0);
+    }
+
+    private long progress(final String id)
+    {
+        return number("SELECT event_seq FROM KS.settlement_progress WHERE id = '" + id + "'");
+    }
+
+    private void assertRows(final Table table, final int lastSeq)
+    {
+        assertEquals(
+            new RowMapper().map(events.subList(0, lastSeq)).stream().filter((row) -> table == row.table()).count(),
+            number("SELECT count(*) FROM KS." + table.cqlName()), table.cqlName());
+    }
+
+    private void assertVerified(final int lastSeq)
+    {
+        final StreamCheck stream = new StreamCheck("stream");
+        final EventModel model = new EventModel();
+        for (final SettlementEvent event : events.subList(0, lastSeq))
+        {
+            stream.onEvent(event.buffer(), 0, event.bytes().length, event.position());
+            model.onEvent(event.buffer(), 0);
+        }
+        try (StoreReader reader = new StoreReader(store.direct(SecuredStore.BRIDGE, keyspace)))
+        {
+            final StoreCheck check = new StoreCheck(stream, model);
+            reader.read(check);
+            assertEquals(List.of(), check.finish().stream().filter((one) -> !one.isOk()).map(Check::line).toList());
+        }
+    }
+
+    private static List<String> passes()
+    {
+        return Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
+            .filter((name) -> name.startsWith("sink-cql-") && !name.endsWith("rewrite")).toList();
+    }
+
+    @Test
+    void shouldWriteTradesWhileOtherTablesAreStuckOrPaused() throws Exception
+    {
+        use("paused_group");
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+        failPoints = (point) -> (CqlSink.FailPoint.ROWS_DURABLE == point ? released : done()).join();
+        try (Bridge bridge = new Bridge("a", 0))
+        {
+            bridge.receive(500);
+            until(() -> 500 == progress("trades"));
+            assertRows(Table.SETTLED_TRADES, 500);
+            assertEquals(List.of(0L, 0L), List.of(progress("main"), bridge.status().synced().eventSeq()));
+            released.complete(null);
+            bridge.settle(500);
+
+            bridge.order("cql.orders", Command.PAUSE, "compaction");
+            until(() -> State.PAUSED == bridge.group("orders").state());
+            bridge.receive(1_000);
+            until(() -> 1_000 == progress("trades") && 1_000 == progress("ledger"));
+        }
+        try (Bridge bridge = new Bridge("a", 1_000))
+        {
+            assertEquals(1_000, bridge.status().tradesEventSeq(), "trades resume from their own position");
+            bridge.receive(1_500);
+            until(() -> 1_500 == progress("trades") && 1_500 == progress("statistics"));
+            assertEquals(List.of(500L, 500L, 500L, 500L), List.of(progress("main"), progress("synced"),
+                bridge.status().position().eventSeq(), bridge.status().synced().eventSeq()));
+            assertEquals(State.RUNNING, bridge.status().state());
+            assertRows(Table.BALANCE_LEDGER, 1_500);
+            assertRows(Table.ORDER_HISTORY, 500);
+
+            bridge.order("cql.orders", Command.RESUME, "");
+            bridge.settle(1_500);
+            until(() -> List.of("sink-cql-tables").equals(passes()));
+            bridge.settle(EVENTS);
+            until(() -> EVENTS == bridge.status().synced().eventSeq());
+        }
+        assertVerified(EVENTS);
+    }
+
+    private static CompletableFuture<Void> done()
+    {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Test
+    void shouldFillGroupsThatAreSwitchedOnLaterInTheBackground() throws Exception
+    {
+        use("later_group");
+        try (Bridge bridge = new Bridge("a", 0, "cql.ranges", "2", "cql.tables.omit", "ledger,history,statistics"))
+        {
+            bridge.settle(1_000);
+        }
+        final AtomicInteger batchesLeft = new AtomicInteger(10);
+        failPoints = (point) ->
+        {
+            if (Thread.currentThread().getName().endsWith("fill") && batchesLeft.decrementAndGet() < 0)
+            {
+                throw new IllegalStateException("the fill is stuck");
+            }
+        };
+        try (Bridge bridge = new Bridge("a", 1_000, "cql.ranges", "2"))
+        {
+            bridge.receive(1_500);
+            until(() -> 1_500 == progress("main") && batchesLeft.get() < 0);
+            assertTrue(bridge.group("ledger").isFilling() && bridge.group("ledger").eventSeq() < 1_000);
+            until(() -> Math.max(progress("ledger 1/2"), progress("ledger 2/2")) > 0);
+            assertVerified(1_500);
+        }
+        failPoints = (point) -> {};
+        try (Bridge bridge = new Bridge("a", 1_500, "cql.ranges", "2"))
+        {
+            bridge.receive(1_800);
+            until(() -> bridge.runners.stream().allMatch((runner) ->
+                runner.status().groups().stream().noneMatch(SinkStatus.Group::isFilling)));
+            bridge.settle(EVENTS);
+        }
+        for (final String id : List.of("main", "audit", "sums", "orders", "ledger"))
+        {
+            assertEquals(List.of(1L, (long)EVENTS), List.of(
+                number("SELECT since_seq FROM KS.history_progress WHERE id = '" + id + "'"),
+                number("SELECT event_seq FROM KS.history_progress WHERE id = '" + id + "'")), id);
+        }
+        assertVerified(EVENTS);
+    }
+
+    /** From the fail point on, the bridge records no progress, as if it were dead. */
+    @Test
+    void shouldResumeAfterAKillAtEachFailPointAndFromAReleasedStore() throws Exception
+    {
+        use("killed_group");
+        int lastSeq = 0;
+        for (final CqlSink.FailPoint fatal : CqlSink.FailPoint.values())
+        {
+            final AtomicInteger hits = new AtomicInteger();
+            failPoints = (point) ->
+            {
+                if ((fatal == point ? hits.incrementAndGet() : hits.get()) > 0)
+                {
+                    throw new IllegalStateException("killed at " + fatal);
+                }
+            };
+            try (Bridge bridge = new Bridge("a", 0, "cql.statistics.interval.ms", "1000"))
+            {
+                lastSeq += 400;
+                bridge.receive(lastSeq);
+                until(() -> hits.get() > 0);
+            }
+            failPoints = (point) -> {};
+            try (Bridge bridge = new Bridge("a", 0, "cql.statistics.interval.ms", "1000"))
+            {
+                bridge.settle(lastSeq);
+            }
+            assertVerified(lastSeq);
+        }
+
+        // Release 0.7.0 writes only these rows, and its trades may be ahead.
+        PagedRowReader.all(store.admin(), SimpleStatement.newInstance("SELECT id FROM " + keyspace +
+            ".settlement_progress")).stream().map((row) -> row.getString(0))
+            .filter((id) -> !List.of("trades", "main", "synced").contains(id))
+            .forEach((id) -> store.run("DELETE FROM " + keyspace + ".settlement_progress WHERE id = '" + id + "'"));
+        try (Bridge bridge = new Bridge("a", lastSeq))
+        {
+            final long mainSeq = lastSeq;
+            assertTrue(bridge.status().groups().stream()
+                .allMatch((group) -> mainSeq == group.eventSeq() && !group.isFilling()), "nothing is written again");
+            bridge.settle(EVENTS);
+
+            bridge.order("cql.ledger", Command.PAUSE, "");
+            until(() -> State.PAUSED == bridge.group("ledger").state());
+            bridge.order("cql", Command.RESET, "700");
+            until(() -> 700 == bridge.group("ledger").eventSeq() && EVENTS == bridge.group("orders").eventSeq());
+            assertEquals(700, bridge.status().position().eventSeq(), "the reset waits for a paused group");
+            assertTrue(Files.exists(bridge.folder.resolve("cql.reset")));
+            bridge.order("cql.ledger", Command.RESUME, "");
+            until(() -> Files.notExists(bridge.folder.resolve("cql.reset")));
+            until(() -> List.of("sink-cql-tables").equals(passes()));
+        }
+        assertVerified(EVENTS);
+    }
+
+    @Test
+    void shouldLeaveGroupsToTheBridgeThatOwnsThem() throws Exception
+    {
+        use("moved_group");
+        try (Bridge first = new Bridge("first", 0))
+        {
+            first.settle(500);
+            try (Bridge second = new Bridge("second", 0, "cql.tables.own", "history,ledger"))
+            {
+                until(() -> "second writes".equals(first.group("orders").error()));
+                assertEquals(List.of(State.RUNNING, State.STANDBY, State.STANDBY), List.of(
+                    second.group("orders").state(), second.group("statistics").state(), second.status().state()));
+                // The second bridge's journal lags.
+                second.receive(600);
+                first.receive(1_000);
+                until(() -> 1_000 == progress("statistics"));
+                assertTrue(progress("main") <= 600);
+                second.receive(1_000);
+                first.settle(1_000);
+                assertVerified(1_000);
+
+                first.order("cql", Command.RESET, "0");
+                until(() -> Files.notExists(first.folder.resolve("cql.reset")));
+                second.receive(1_500);
+                first.settle(1_500);
+            }
+            first.settle(EVENTS);
+            assertEquals(State.RUNNING, first.group("orders").state());
+        }
+        assertVerified(EVENTS);
+    }
+
+    @Test
+    void shouldHaltOnlyTheGroupThatRejectsAnEventUntilItIsSkipped() throws Exception
+    {
+        final EventStreamFixture stream = new EventStreamFixture();
+        final AtomicBoolean isDue = new AtomicBoolean(true);
+        long badSeq = 0;
+        for (final SettlementEvent event : events.subList(0, 600))
+        {
+            final byte[] bytes = event.bytes().clone();
+            if (event.eventSeq() > 300 &&
+                OrderAcceptedDecoder.TEMPLATE_ID == new EventView().wrap(event.buffer(), 0).templateId() &&
+                isDue.getAndSet(false))
+            {
+                bytes[MessageHeaderEncoder.ENCODED_LENGTH + OrderAcceptedDecoder.timeInForceEncodingOffset()] = 99;
+                badSeq = event.eventSeq();
+            }
+            stream.append(bytes);
+        }
+        events = stream.events();
+        use("halted_group");
+        try (Bridge bridge = new Bridge("a", 0))
+        {
+            bridge.receive(500);
+            until(() -> State.HALTED == bridge.status().state());
+            assertEquals(badSeq, bridge.status().haltedEventSeq());
+            assertTrue(bridge.status().error().startsWith("tables orders: event " + badSeq), bridge.status().error());
+            bridge.receive(600);
+            until(() -> 600 == progress("trades") && 600 == progress("ledger"));
+            assertEquals(badSeq - 1, progress("main"));
+
+            bridge.order("cql", Command.SKIP, badSeq + " a bad order");
+            bridge.settle(600);
+            assertEquals(badSeq, number("SELECT event_seq FROM KS.skipped_events"));
+            assertFalse(Files.exists(bridge.folder.resolve("cql.skip")));
+            assertEquals(State.RUNNING, bridge.status().state());
+        }
+    }
+}
