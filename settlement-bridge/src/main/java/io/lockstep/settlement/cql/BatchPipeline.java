@@ -21,7 +21,7 @@ final class BatchPipeline
         List<SettlementEvent> poll(boolean isBusy) throws Exception;
 
         /** Waits until a batch may be due, and at most for a fraction of a second. */
-        void idle();
+        void idle() throws InterruptedException;
     }
 
     /** Turns batches of events into statements. */

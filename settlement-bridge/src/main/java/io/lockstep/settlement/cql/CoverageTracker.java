@@ -4,6 +4,7 @@ import io.lockstep.settlement.sink.TableGroup;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Tracks the coverage of a group of tables: the range of events for which the group is complete. Rows of earlier events
@@ -58,17 +59,22 @@ public final class CoverageTracker
         return ORDERS.equals(id) || LEDGER.equals(id);
     }
 
-    /** Returns whether the tables were switched off before this event, and so must be filled from the first one. */
-    static boolean hasEnded(final String id, final StoreProgress progress, final long eventSeq)
+    /** Returns whether a group was off before this event, and so must be filled from the first one. */
+    static boolean wasOmitted(final TableGroup group, final StoreProgress progress, final long eventSeq)
     {
-        final List<com.datastax.oss.driver.api.core.cql.Row> rows = progress.coverage(id);
-        if (rows.isEmpty())
-        {
-            // The tables of these ids start at the upgrade that adds them, until an operator resets the sink.
-            return 0 != eventSeq && !isImplied(id) && !List.of(HISTORY, AUDIT, SUMS).contains(id);
-        }
-        return 0 != eventSeq && rows.stream().allMatch((row) -> row.getLong("event_seq") < eventSeq ||
+        final Predicate<String> isBehind = (id) -> progress.coverage(id).stream().allMatch((row) ->
+            row.getLong("event_seq") < eventSeq ||
             isImplied(id) && row.getLong("since_seq") > row.getLong("event_seq"));
+        final Predicate<String> hasEnded = (id) -> !progress.coverage(id).isEmpty() && isBehind.test(id);
+        // A table that an earlier release lacked starts at the upgrade instead, until an operator resets the sink.
+        return switch (group)
+        {
+            case LEDGER -> hasEnded.test(LEDGER);
+            case ORDERS -> hasEnded.test(ORDERS);
+            case RECORDS -> hasEnded.test(ORDERS) && isBehind.test(AUDIT);
+            case STATISTICS -> hasEnded.test(SUMS);
+            default -> idsOf(group).stream().anyMatch(isBehind);
+        };
     }
 
     String id()

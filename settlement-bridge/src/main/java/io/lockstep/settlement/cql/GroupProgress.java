@@ -65,7 +65,7 @@ final class GroupProgress
     /** Returns whether the store calls the group level, although a writer has left it behind. */
     boolean wasOmitted(final StoreProgress progress, final long mainSeq)
     {
-        return CoverageTracker.idsOf(group).stream().anyMatch((id) -> CoverageTracker.hasEnded(id, progress, mainSeq));
+        return 0 != mainSeq && CoverageTracker.wasOmitted(group, progress, mainSeq);
     }
 
     /** Takes the positions from the store. No pass may be running. */

@@ -7,6 +7,7 @@ import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -23,6 +24,7 @@ final class PacedEvents implements BatchPipeline.Source, AutoCloseable
     private static final long GATHER_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final EventFeed.Cursor cursor;
+    private final Semaphore wakeUps = new Semaphore(0);
     private final LongSupplier limit;
     private final BooleanSupplier mustYield;
     private final int maxEvents;
@@ -90,11 +92,22 @@ final class PacedEvents implements BatchPipeline.Source, AutoCloseable
         return batch;
     }
 
-    /** New events unpark the thread. */
     @Override
-    public void idle()
+    public void idle() throws InterruptedException
     {
-        LockSupport.parkNanos(idleNs);
+        if (wakeUps.tryAcquire(idleNs, TimeUnit.NANOSECONDS))
+        {
+            wakeUps.drainPermits();
+        }
+    }
+
+    /** Ends the current or the next {@link #idle}. Any thread may call this. */
+    void wake()
+    {
+        if (0 == wakeUps.availablePermits())
+        {
+            wakeUps.release();
+        }
     }
 
     @Override

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * One thread that reads the events once for several groups of tables, and packs their rows into the same requests.
@@ -315,7 +314,10 @@ final class ProjectionPass implements BatchPipeline.Target
 
     void wake()
     {
-        LockSupport.unpark(thread);
+        if (null != events)
+        {
+            events.wake();
+        }
     }
 
     /** Ends the pass once its groups are complete up to the last event that it has read. */

@@ -39,7 +39,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     private static final long MERGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     /** Positions count as close within this many batches. */
     private static final int CLOSE_BATCHES = 4;
-    /** Groups that are not level get this fraction of the in-flight limit. */
+    /** Groups that are being filled get this fraction of the in-flight limit. */
     private static final int BACKGROUND_SHARE = 4;
 
     /** The writer of trades. Passes call these methods on their own threads. */
@@ -352,8 +352,14 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             }
             else if (isDue)
             {
-                final String holder = slot.lease.liveHolder(
-                    writers.getOrDefault(store.range().rowId(slot.name()), LeaseTable.NONE));
+                final String id = store.range().rowId(slot.name());
+                final LeaseTable.Writer writer = writers.getOrDefault(id, LeaseTable.NONE);
+                final String holder = slot.lease.liveHolder(writer);
+                if (null == holder && !writer.isNobody())
+                {
+                    // Otherwise each later start would wait for this lease to expire.
+                    leases.free(id, writer.epoch());
+                }
                 slot.standby = null == holder || owner.equals(holder) ? null : holder + " writes";
             }
             if (wasLocal != slot.isLocal() && (wasLocal || null == trades))
@@ -543,7 +549,8 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
                 slot.progress.acknowledged().eventSeq() + closeEvents >= leadSeq).toList();
             final ProjectionPass pass = new ProjectionPass(
                 store, this, joined.stream().map((slot) -> slot.progress).toList(),
-                isLevel ? levelPermits : backgroundPermits, tables, skippedSeqs, lead.singlyUntil());
+                lead.progress.phase().isFilling() ? backgroundPermits : levelPermits, tables, skippedSeqs,
+                lead.singlyUntil());
             joined.forEach((slot) -> slot.pass = pass);
             waiting.removeAll(joined);
             passes.add(pass);

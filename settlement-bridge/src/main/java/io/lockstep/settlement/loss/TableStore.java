@@ -2,6 +2,7 @@ package io.lockstep.settlement.loss;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
+import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.GroupPhase;
 import io.lockstep.settlement.sink.SinkPosition;
@@ -40,14 +41,19 @@ final class TableStore
     TableStore(final Tables tables, final Set<TableGroup> omitted)
     {
         this.tables = tables;
+        final Set<TableGroup> filling = EnumSet.noneOf(TableGroup.class);
         incomplete.addAll(omitted);
         tables.scan("settlement_progress", (row) ->
         {
             positions.add(new SinkPosition(Long.parseUnsignedLong(row.text("chain_id")), new Checkpoint(
                 row.number("event_seq"), row.number("position"), Long.parseUnsignedLong(row.text("chain_hash")))));
             completeSeq = CqlSink.MAIN.equals(row.text("id")) ? row.number("event_seq") : completeSeq;
-            GroupPhase.filledGroup(row.text("id"), row.text("nodes")).ifPresent(incomplete::add);
+            GroupPhase.filledGroup(row.text("id"), row.text("nodes")).ifPresent(filling::add);
         });
+        // The phase of a former shard is never updated, so the coverage decides.
+        tables.scan("history_progress", (row) -> filling.stream().filter((group) ->
+            CoverageTracker.idsOf(group).contains(row.text("id")) && row.number("event_seq") < completeSeq)
+            .forEach(incomplete::add));
     }
 
     /** The last event of which the store has rows. Trades are written ahead of the other tables. */

@@ -259,7 +259,7 @@ public final class SinkRunner extends StoppableLoop
         {
             restart("reopens for an operator command");
         }
-        else if (0 != status.haltedEventSeq() && Stage.HALTED != stage)
+        else if (0 != status.haltedEventSeq() && !status.groups().isEmpty())
         {
             skipInProjections();
         }
@@ -399,6 +399,13 @@ public final class SinkRunner extends StoppableLoop
 
     private void halt(final String reason, final long eventSeq)
     {
+        // The events before the bad one should be in all tables, unless a group is paused or far behind.
+        final long endNs = System.nanoTime() + MAX_BACKOFF_NS;
+        while (0 != eventSeq && sink.hasProjections() && !isStopped() && System.nanoTime() - endNs < 0 &&
+            status.position().eventSeq() < position.eventSeq())
+        {
+            pause(MAX_GATHERING_PAUSE_NS);
+        }
         closeAll();
         stage = Stage.HALTED;
         status.halted(reason, eventSeq);

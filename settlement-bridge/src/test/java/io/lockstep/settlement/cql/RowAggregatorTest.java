@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

@@ -370,7 +370,7 @@ class CorrectionsTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"no audit trail", "no history tables", "a skipped event"})
+    @ValueSource(strings = {"no audit trail", "no history tables", "an unfinished fill", "a skipped event"})
     void shouldStayClosedWhenTheCqlStoreHasOnlyAPart(final String lack) throws IOException
     {
         try (RestoreFixture restore = cut(1))
@@ -381,6 +381,8 @@ class CorrectionsTest
                 case "no audit trail" -> restore.unauditedTables(lastSeq);
                 case "no history tables" ->
                     new TableStore(new MemoryTables(restore.lost)::scan, Set.of(TableGroup.ORDERS));
+                case "an unfinished fill" ->
+                    new TableStore(new MemoryTables(restore.lost).fillingOrders()::scan, Set.of());
                 default -> restore.tablesThatSkipped(lastSeq);
             };
 

@@ -44,6 +44,18 @@ public final class MemoryTables implements StoreCheck.RowSource
         add("skipped_events", Map.of("id", "main", "event_seq", 1L, "reason", "test", "skipped_at", Instant.now()));
     }
 
+    /** Makes the order tables look as if their fill had just begun. */
+    public MemoryTables fillingOrders()
+    {
+        final Map<String, Object> phase = new HashMap<>(row("settlement_progress", "id", "main"));
+        phase.putAll(Map.of("id", "orders phase", "nodes", "FILLING 1"));
+        add("settlement_progress", phase);
+        add("history_progress", Map.of("id", "orders", "since_seq", 1L, "event_seq", 0L));
+        row("history_progress", "id", "main").put("event_seq", 0L);
+        List.of("orders", "order_history", "market_trades").forEach((table) -> rows(table).clear());
+        return this;
+    }
+
     static Instant time(final SettlementEvent event)
     {
         return Instant.ofEpochSecond(0, new EventView().wrap(event.buffer(), 0).header().clusterTimeNs());

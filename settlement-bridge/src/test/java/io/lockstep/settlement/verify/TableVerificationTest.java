@@ -265,6 +265,15 @@ class TableVerificationTest
     }
 
     @Test
+    void shouldAcceptMissingRowsOnlyInAGroupThatIsBeingFilled()
+    {
+        tables.fillingOrders();
+        system.expectOnly();
+        tables.rows("money_movements").clear();
+        system.expectOnly("cql money_movements");
+    }
+
+    @Test
     void shouldAcceptNullButNoWrongValueInAColumnThatAnUpgradeAdded()
     {
         tables.add("schema_version", Map.of("id", "orders.self_trade_prevention", "version", CqlSchema.VERSION));
