@@ -59,7 +59,7 @@ public final class CoverageTracker
         return ORDERS.equals(id) || LEDGER.equals(id);
     }
 
-    /** Returns whether a group was off before this event, and so must be filled from the first one. */
+    /** Returns whether a group was omitted before this event. */
     static boolean wasOmitted(final TableGroup group, final StoreProgress progress, final long eventSeq)
     {
         final Predicate<String> isBehind = (id) -> progress.coverage(id).stream().allMatch((row) ->

@@ -168,6 +168,12 @@ public final class CqlSink implements EventSink
     }
 
     @Override
+    public boolean isReopenRequested()
+    {
+        return null != projections && projections.isFillRequested();
+    }
+
+    @Override
     public SinkPosition open()
     {
         session = CqlSessions.open(configuration);

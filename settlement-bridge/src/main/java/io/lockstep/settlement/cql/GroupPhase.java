@@ -23,11 +23,11 @@ public record GroupPhase(Kind kind, long generation, SinkPosition start)
     /** The phases. */
     public enum Kind
     {
-        /** The group is complete up to those rows, and they wait for it. */
+        /** Its coverage reaches those rows, and they wait for it, unless it is omitted. */
         LEVEL,
         /** A reset has moved the group before those rows. They wait for it. */
         RESET,
-        /** The group is omitted, or is being filled from the first event. Those rows ignore it. */
+        /** The group is being filled from the first event. Those rows ignore it. */
         FILLING
     }
 
@@ -36,7 +36,7 @@ public record GroupPhase(Kind kind, long generation, SinkPosition start)
         return group.word() + " phase";
     }
 
-    /** Returns the group that a progress row of any shard marks as omitted or being filled. */
+    /** Returns the group that a progress row of any shard marks as being filled. */
     public static Optional<TableGroup> filledGroup(final String id, final String nodes)
     {
         return Arrays.stream(TableGroup.values())
@@ -77,6 +77,12 @@ public record GroupPhase(Kind kind, long generation, SinkPosition start)
     GroupPhase fill(final long chainId)
     {
         return new GroupPhase(Kind.FILLING, nextGeneration(), new SinkPosition(chainId, Checkpoint.START));
+    }
+
+    /** Voids the group's own rows and any reset or fill, so that it continues from "main". */
+    GroupPhase abandon(final long chainId)
+    {
+        return fill(chainId).level();
     }
 
     GroupPhase reset(final SinkPosition after)

@@ -13,8 +13,9 @@ import java.util.Set;
  * tables, a coverage id in {@link CoverageTracker#idsOf}, and a case in {@link #of}.
  * <p>
  * An instance gets consecutive events, except those that an operator has skipped. It starts after event 0, after the
- * target of a reset, or after any event up to which the group was complete. It may be dropped at any time, and another
- * instance may write the same events meanwhile. So rewriting must be harmless. Single-threaded.
+ * target of a reset, after any event up to which the group was complete, or where its omission has ended. It may be
+ * dropped at any time, and another instance may write the same events meanwhile. So rewriting must be harmless.
+ * Single-threaded.
  */
 interface Projection
 {

@@ -59,6 +59,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     private final TableWatcher tables;
     private final Consumer<CqlSink.FailPoint> failPoints;
     private final CqlLeaseTable leases;
+    private final FillRequests fills;
     private final RowStatementBinder statements;
     private final StatementRunner control;
     private final StatementRunner levelPermits;
@@ -97,6 +98,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         this.control = control;
         this.failPoints = failPoints;
         leases = new CqlLeaseTable(store.session(), store.configuration().cqlKeyspace());
+        fills = new FillRequests(store);
         statements = store.statements().copy();
         final int maxInFlight = store.configuration().cqlMaxInFlight();
         levelPermits = new StatementRunner(store.session(), null, maxInFlight, store.nodes()::poll);
@@ -105,29 +107,33 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         closeEvents = (long)CLOSE_BATCHES * store.configuration().batchMaxEvents();
     }
 
-    /** Loads each group. The writer of trades also records which groups are omitted, and which must be filled. */
+    /**
+     * Loads each group. The writer of trades also records which groups are omitted, and which must be filled. A group
+     * that is no longer omitted continues from "main", and its coverage begins there.
+     */
     void open(final StoreProgress progress) throws InterruptedException
     {
         final String nodes = store.nodes().current().name();
         final SinkPosition main = progress.acknowledged(nodes);
+        final Set<TableGroup> toFill = null == trades ? Set.of() : fills.take(main.chainId());
         final List<Row> rows = new ArrayList<>();
         for (final TableGroup group : TableGroup.values())
         {
             final GroupProgress own = new GroupProgress(group, store.range(), store.syncDelayNs());
             final boolean isOmitted = store.configuration().cqlOmittedGroups().contains(group);
             own.phase(own.storedPhase(progress));
-            if (null != trades && 0 != main.chainId() &&
-                (isOmitted || !own.phase().isFilling() && own.wasOmitted(progress, main.eventSeq())))
+            final boolean isToFill = toFill.contains(group);
+            if (null != trades && 0 != main.chainId() && (isOmitted || isToFill))
             {
                 // An omitted table may be emptied, so none of its earlier positions counts.
-                own.phase(own.phase().fill(main.chainId()));
+                own.phase(isToFill ? own.phase().fill(main.chainId()) : own.phase().abandon(main.chainId()));
                 rows.add(own.phaseRow(own.phase()));
             }
-            if (isOmitted)
+            if (isOmitted || isToFill)
             {
                 CoverageTracker.idsOf(group).forEach((id) -> rows.addAll(omitted(id, progress, main.eventSeq())));
             }
-            else if (TableGroup.TRADES != group)
+            if (!isOmitted && TableGroup.TRADES != group)
             {
                 own.load(progress, nodes);
                 rows.addAll(own.phase().isLevel() ? own.coverage(own.acknowledged().eventSeq()) : List.of());
@@ -137,8 +143,15 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         if (null != trades)
         {
             write(rows);
+            fills.done();
         }
         onStoredTrades(progress);
+    }
+
+    /** Returns whether an operator has requested a fill, which the next {@link #open} begins. */
+    boolean isFillRequested()
+    {
+        return null != trades && fills.isPending();
     }
 
     /** The coverage of an omitted group does not advance beyond the current event. */

@@ -41,6 +41,12 @@ public interface EventSink extends AutoCloseable
         return false;
     }
 
+    /** Returns whether an operator's command for a projection is pending, which the next {@link #open} carries out. */
+    default boolean isReopenRequested()
+    {
+        return false;
+    }
+
     /** Announces a reset: the events after this position follow again. */
     default void rewind(final SinkPosition position) throws Exception
     {

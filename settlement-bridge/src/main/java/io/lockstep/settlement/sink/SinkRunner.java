@@ -255,6 +255,7 @@ public final class SinkRunner extends StoppableLoop
             commands.done(SinkCommands.Command.REBUILD);
         }
         else if (Stage.HALTED == stage && null != commands.read(SinkCommands.Command.SKIP) ||
+            sink.isReopenRequested() ||
             0 == resetUntil && Stage.STANDING_BY != stage && null != commands.read(SinkCommands.Command.RESET))
         {
             restart("reopens for an operator command");

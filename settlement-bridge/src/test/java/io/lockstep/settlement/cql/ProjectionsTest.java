@@ -117,6 +117,13 @@ class ProjectionsTest
             return status().groups().stream().filter((group) -> name.equals(group.name())).findFirst().orElseThrow();
         }
 
+        /** Returns the groups that are being filled, shard by shard. */
+        private List<String> filling()
+        {
+            return runners.stream().flatMap((runner) -> runner.status().groups().stream())
+                .filter(SinkStatus.Group::isFilling).map(SinkStatus.Group::name).toList();
+        }
+
         private void order(final String sink, final Command command, final String text)
         {
             new SinkCommands(folder, sink).issue(command, text);
@@ -230,7 +237,7 @@ class ProjectionsTest
     }
 
     @Test
-    void shouldFillGroupsThatAreSwitchedOnLaterInTheBackground() throws Exception
+    void shouldWriteGroupsThatAreSwitchedOnAtOnceAndFillThemOnRequest() throws Exception
     {
         use("later_group");
         try (Bridge bridge = new Bridge("a", 0, "cql.ranges", "2", "cql.tables.omit", "ledger,history,statistics"))
@@ -247,6 +254,16 @@ class ProjectionsTest
         };
         try (Bridge bridge = new Bridge("a", 1_000, "cql.ranges", "2"))
         {
+            assertEquals(List.of(), bridge.filling(), "as in release 0.7.0, new rows do not wait for old events");
+            bridge.settle(1_200);
+            assertCoverage(1_001, 1_200, "main", "audit", "sums", "orders", "ledger");
+            assertVerified(1_200);
+
+            for (final String sink : List.of("cql.ledger", "cql.records", "cql-2.ledger", "cql-2.records"))
+            {
+                bridge.order(sink, Command.RESET, "0");
+            }
+            until(() -> List.of("ledger", "records", "orders", "ledger", "records", "orders").equals(bridge.filling()));
             bridge.receive(1_500);
             until(() -> 1_500 == progress("main") && batchesLeft.get() < 0);
             assertTrue(bridge.group("ledger").isFilling() && bridge.group("ledger").eventSeq() < 1_000);
@@ -257,17 +274,30 @@ class ProjectionsTest
         try (Bridge bridge = new Bridge("a", 1_500, "cql.ranges", "2"))
         {
             bridge.receive(1_800);
-            until(() -> bridge.runners.stream().allMatch((runner) ->
-                runner.status().groups().stream().noneMatch(SinkStatus.Group::isFilling)));
+            until(() -> bridge.filling().isEmpty());
+            bridge.settle(1_900);
+            assertCoverage(1, 1_900, "main", "audit", "orders", "ledger");
+            assertCoverage(1_001, 1_900, "sums");
+            assertVerified(1_900);
+
+            // The released way to fill a group.
+            List.of("cql", "cql-2").forEach((sink) -> bridge.order(sink, Command.RESET, "0"));
+            until(() -> Files.notExists(bridge.folder.resolve("cql.reset")) &&
+                Files.notExists(bridge.folder.resolve("cql-2.reset")));
             bridge.settle(EVENTS);
         }
-        for (final String id : List.of("main", "audit", "sums", "orders", "ledger"))
+        assertCoverage(1, EVENTS, "main", "audit", "sums", "orders", "ledger");
+        assertVerified(EVENTS);
+    }
+
+    private void assertCoverage(final long sinceSeq, final long eventSeq, final String... ids)
+    {
+        for (final String id : ids)
         {
-            assertEquals(List.of(1L, (long)EVENTS), List.of(
+            assertEquals(List.of(sinceSeq, eventSeq), List.of(
                 number("SELECT since_seq FROM KS.history_progress WHERE id = '" + id + "'"),
                 number("SELECT event_seq FROM KS.history_progress WHERE id = '" + id + "'")), id);
         }
-        assertVerified(EVENTS);
     }
 
     /** From the fail point on, the bridge records no progress, as if it were dead. */

@@ -170,19 +170,24 @@ public final class SettlementCommand extends BaseCommand
         @Option(names = "--to-seq", paramLabel = "N", required = true,
             description = "The last eventSeq whose rows are complete; 0 for none.") final long eventSeq,
         @Mixin final Shard shard,
+        @Mixin final Tables tables,
         @Mixin final Confirmation confirmation)
     {
         require(Store.CQL == store, "a topic cannot be rewritten from an offset; use rebuild-topic");
         require(eventSeq >= 0, "--to-seq: must be at least 0, not " + eventSeq);
+        require(null == tables.group || 0 == eventSeq, "--tables: needs --to-seq 0");
+        require(!"reference".equals(tables.group), "--tables: reference is rewritten only with all other tables");
         final Bridge bridge = Bridge.of(option);
         final List<String> sinks = sinks(bridge, store, shard);
         // A bridge that stands by would keep the request until it takes over.
         final List<String> others = sinks.stream()
             .filter((sink) -> sinks.size() > 1 && State.STANDBY == bridge.stage(sink).state()).toList();
         require(others.size() < sinks.size(), "this bridge writes no shard; run this command on those that do");
-        requireYes(confirmation, "write all rows after event " + eventSeq + " again");
-        sinks.stream().filter((sink) -> !others.contains(sink))
-            .forEach((sink) -> bridge.requests.give(sink, "reset", Long.toString(eventSeq)));
+        final List<String> own =
+            withTables(bridge, sinks.stream().filter((sink) -> !others.contains(sink)).toList(), tables);
+        requireYes(confirmation, null == tables.group ? "write all rows after event " + eventSeq + " again" :
+            "fill " + tables.group + " from the first event, and delay its new rows until it has caught up");
+        own.forEach((sink) -> bridge.requests.give(sink, "reset", Long.toString(eventSeq)));
         others.forEach((sink) -> out().println(sink + ": another bridge writes it, and needs this command too"));
         out().println(
             "reset requested; follow its progress with: " + bridge.statusCommand);
@@ -265,12 +270,16 @@ public final class SettlementCommand extends BaseCommand
 
     private List<String> sinks(final Bridge bridge, final Store store, final Shard shard, final Tables tables)
     {
-        final List<String> sinks = sinks(bridge, store, shard);
+        require(null == tables.group || Store.CQL == store, "--tables: only cql has tables");
+        return withTables(bridge, sinks(bridge, store, shard), tables);
+    }
+
+    private List<String> withTables(final Bridge bridge, final List<String> sinks, final Tables tables)
+    {
         if (null == tables.group)
         {
             return sinks;
         }
-        require(Store.CQL == store, "--tables: only cql has tables");
         for (final String sink : sinks)
         {
             final Map<String, Object> groups = bridge.groups(sink);

@@ -41,6 +41,9 @@ class SettlementCommandTest
         pause kafka --tables orders              | 2 | ''
         pause kafka                              | 0 | kafka.pause
         reset cql --to-seq 1 --yes               | 0 | cql-2.reset cql.reset
+        reset cql --to-seq 0 --tables orders --yes | 0 | cql-2.orders.reset cql.orders.reset
+        reset cql --to-seq 1 --tables orders --yes | 2 | ''
+        reset cql --to-seq 0 --tables trades --yes | 2 | ''
         pause cql --shard 4                      | 2 | ''
         pause kafka --shard 1                    | 2 | ''
         skip cql --seq 9 --reason bad --yes      | 2 | ''
