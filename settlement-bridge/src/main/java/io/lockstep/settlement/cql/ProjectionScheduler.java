@@ -2,6 +2,7 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.lockstep.client.TailHaltedException;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -286,7 +287,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         return repairedChangeCount != noticedChangeCount && slots.stream().noneMatch((slot) -> slot.isSuspect);
     }
 
-    private void reap()
+    private void reap() throws InterruptedException
     {
         for (final ProjectionPass pass : passes)
         {
@@ -296,8 +297,27 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
                 {
                     throw new IllegalStateException("the keyspace was dropped; it will be rebuilt", pass.failure());
                 }
+                if (null != trades && pass.failure() instanceof TailHaltedException)
+                {
+                    abandonReset(pass);
+                }
                 slots.stream().filter((slot) -> pass == slot.pass).forEach((slot) -> slot.onEnded(this::trySkip));
                 passes.remove(pass);
+            }
+        }
+    }
+
+    /** The events of the reset are gone, so its groups would hold "main" back for ever. They halt until a resume. */
+    private void abandonReset(final ProjectionPass pass) throws InterruptedException
+    {
+        for (final GroupSlot slot : slots)
+        {
+            final GroupPhase phase = slot.progress.phase();
+            if (pass == slot.pass && null == slot.nextPhase && GroupPhase.Kind.RESET == phase.kind())
+            {
+                LOG.warn("sink {} drops the reset of the tables {}", store.name(), slot.name());
+                slot.nextPhase = phase.abandon(phase.start().chainId());
+                write(List.of(slot.progress.phaseRow(slot.nextPhase)));
             }
         }
     }
@@ -354,7 +374,8 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         final boolean isDue = null != trades && System.nanoTime() - leasesReadNs >= LEASES_READ_EVERY_NS;
         final Map<String, LeaseTable.Writer> writers = isDue ? leases.peekAll() : null;
         leasesReadNs = isDue ? System.nanoTime() : leasesReadNs;
-        final boolean isAllLocal = null != trades && slots.stream().allMatch(GroupSlot::isLocal);
+        final boolean isAllLocal =
+            null != trades && slots.stream().allMatch((slot) -> slot.isLocal() && null == slot.nextPhase);
         final StoreProgress progress = null != known || isAllLocal ? known : store.progress();
         for (final GroupSlot slot : slots)
         {

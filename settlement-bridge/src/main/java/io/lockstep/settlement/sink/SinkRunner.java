@@ -657,7 +657,8 @@ public final class SinkRunner extends StoppableLoop
     /** Returns false if there was nothing to write. */
     private boolean writeBatch() throws Exception
     {
-        if (isRewindDue && position.eventSeq() >= resetAfter)
+        // Only an event after the target proves that the reset can be carried out.
+        if (isRewindDue && position.eventSeq() >= resetAfter && (!batch.isEmpty() || null != heldBack))
         {
             isRewindDue = false;
             sink.rewind(position);

@@ -1,6 +1,9 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
@@ -13,6 +16,7 @@ import io.lockstep.settlement.sink.SinkCommands.Command;
 import io.lockstep.settlement.sink.SinkRunner;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.settlement.sink.SinkStatus.State;
+import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.Check;
 import io.lockstep.settlement.verify.EventModel;
@@ -55,6 +59,8 @@ class ProjectionsTest
 
     private List<SettlementEvent> events = EventStreamFixture.random(5, EVENTS).events().subList(0, EVENTS);
     private String keyspace;
+    /** The nodes have deleted the events up to this one. */
+    private volatile long deletedSeq;
     private volatile Consumer<CqlSink.FailPoint> failPoints = (point) -> {};
 
     @BeforeAll
@@ -63,7 +69,45 @@ class ProjectionsTest
         store = SecuredStore.get();
     }
 
-    /** Its journal is new, and starts after an event. The nodes have all events. */
+    private final class Nodes implements EventSource
+    {
+        @Override
+        public Tail open(final long chainId, final Checkpoint checkpoint, final EventHandler handler)
+        {
+            return checkpoint.eventSeq() >= deletedSeq ? new ListedEvents(events).open(chainId, checkpoint, handler) :
+                new RejectedTail();
+        }
+    }
+
+    /** Like a real tail, it learns of the rejection only after its first poll. */
+    private static final class RejectedTail implements EventSource.Tail
+    {
+        private boolean hasAsked;
+
+        @Override
+        public int poll(final int limit)
+        {
+            if (hasAsked)
+            {
+                throw new TailHaltedException("the events are deleted");
+            }
+            hasAsked = true;
+            return 0;
+        }
+
+        @Override
+        public int currentNode()
+        {
+            return 1;
+        }
+
+        @Override
+        public void close()
+        {
+        }
+    }
+
+    /** Its journal is new, and starts after an event. */
     private final class Bridge implements AutoCloseable
     {
         private final Path folder;
@@ -85,7 +129,7 @@ class ProjectionsTest
                 final SinkStatus status = new SinkStatus();
                 final CqlSink sink = new CqlSink(configuration, status, name,
                     new KeyRange(number, configuration.cqlRanges()), (point) -> failPoints.accept(point));
-                final SinkRunner runner = new SinkRunner(sink, status, journal, new ListedEvents(events),
+                final SinkRunner runner = new SinkRunner(sink, status, journal, new Nodes(),
                     new SinkCommands(folder, sink.name()), status::halted, 50).trustingJournal();
                 runners.add(runner);
                 runner.start();
@@ -340,6 +384,8 @@ class ProjectionsTest
             final long mainSeq = lastSeq;
             assertTrue(bridge.status().groups().stream()
                 .allMatch((group) -> mainSeq == group.eventSeq() && !group.isFilling()), "nothing is written again");
+            bridge.settle(1_500);
+            assertSurvivesResetsToDeletedEvents(bridge);
             bridge.settle(EVENTS);
 
             bridge.order("cql.ledger", Command.PAUSE, "");
@@ -353,6 +399,38 @@ class ProjectionsTest
             until(() -> List.of("sink-cql-tables").equals(passes()));
         }
         assertVerified(EVENTS);
+    }
+
+    /** The bridge is at event 1,500, and its journal starts after event 1,200. */
+    private void assertSurvivesResetsToDeletedEvents(final Bridge bridge)
+    {
+        deletedSeq = 1_000;
+        bridge.order("cql", Command.RESET, "0");
+        until(() -> State.HALTED == bridge.status().state() && Files.notExists(bridge.folder.resolve("cql.reset")));
+        assertEquals(-1, progress("ledger phase"), "a reset that cannot begin moves no group");
+        bridge.order("cql", Command.RESUME, "");
+        bridge.settle(1_600);
+
+        bridge.order("cql.ledger", Command.RESET, "0");
+        until(() -> Files.notExists(bridge.folder.resolve("cql.ledger.reset")));
+        assertEquals(-1, progress("ledger phase"), "nor does a fill");
+        bridge.settle(1_700);
+
+        // The events are deleted after the trades have passed them, and before the ledger has.
+        deletedSeq = 0;
+        bridge.order("cql.ledger", Command.PAUSE, "");
+        until(() -> State.PAUSED == bridge.group("ledger").state());
+        bridge.order("cql", Command.RESET, "900");
+        until(() -> 900 == bridge.group("ledger").eventSeq() && 1_700 == bridge.group("orders").eventSeq() &&
+            1_700 == bridge.status().tradesEventSeq());
+        deletedSeq = 1_000;
+        bridge.order("cql.ledger", Command.RESUME, "");
+        until(() -> State.HALTED == bridge.group("ledger").state());
+        assertEquals(1_700, bridge.group("ledger").eventSeq(), "it is back at its position before the reset");
+        bridge.order("cql.ledger", Command.RESUME, "");
+        bridge.settle(1_800);
+        until(() -> Files.notExists(bridge.folder.resolve("cql.reset")));
+        deletedSeq = 0;
     }
 
     @Test
