@@ -1,7 +1,5 @@
 package io.lockstep.gateway.store;
 
-import com.datastax.oss.driver.api.core.cql.Row;
-import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.candle.Candle;
@@ -33,6 +31,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
 {
     private final StoreSession store;
     private final StoredChainReader chains;
+    private final OpenWindowCache openWindow = new OpenWindowCache();
     private final NanoClock clock;
 
     /**
@@ -63,16 +62,13 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     @Override
     public List<AccountTrade> trades(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
-        requireAll(dropped);
-        return oldestFirst(query, new StoredFillReader(store).find(accountId, query, dropped, new QueryTimeout(clock)));
+        return oldestFirst(query, layoutOf(dropped).trades(accountId, query, dropped));
     }
 
     @Override
     public List<OrderInfo> orders(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
-        requireAll(dropped);
-        return oldestFirst(
-            query, new StoredOrderReader(store).find(accountId, query, dropped, new QueryTimeout(clock)));
+        return oldestFirst(query, layoutOf(dropped).orders(accountId, query, dropped));
     }
 
     @Override
@@ -110,9 +106,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     private StoredTradeReader marketOf(final HistoryQuery query, final long chainId, final long lastTradeId)
     {
         final long eventSeq = new TradeTimeIndex(store, 0).eventSeqOf(lastTradeId);
-        requireAll(new Dropped(chainId, eventSeq, 0));
-        return new StoredTradeReader(
-            store, new QueryTimeout(clock), HistoryCoverage.require(store, eventSeq), query, lastTradeId);
+        return layoutOf(new Dropped(chainId, eventSeq, 0)).market(query, lastTradeId, eventSeq);
     }
 
     @Override
@@ -123,9 +117,12 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         final Predicate<MoneyMovement> filter,
         final Dropped dropped)
     {
-        requireAll(dropped);
-        return new StoredMovementReader(store)
-            .find(accountId, isDeposit, query, filter, dropped, new QueryTimeout(clock));
+        final StoredPositions positions = StoredPositions.read(store, dropped.chainId());
+        final long mainSeq = positions.requireMain(dropped);
+        return new StoredMovementReader(store).find(
+            accountId, isDeposit, query, filter, dropped,
+            HistoryCoverage.requireMovements(store, mainSeq, dropped.eventSeq(), positions.hasCompact()),
+            new QueryTimeout(clock));
     }
 
     @Override
@@ -136,7 +133,12 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         final Predicate<MoneyMovement> filter,
         final Dropped dropped)
     {
-        HistoryCoverage.requireLedger(store, requireProgress(dropped));
+        final StoredPositions positions = StoredPositions.read(store, dropped.chainId());
+        if (positions.choosesCompact(dropped, (mainSeq) -> HistoryCoverage.requireLedger(store, mainSeq)))
+        {
+            return StoredTransferReader.find(
+                store, accountId, assetId, query, filter, dropped, new QueryTimeout(clock));
+        }
         return new StoredLedgerReader(store, accountId, new QueryTimeout(clock)).find(assetId, query, filter, dropped);
     }
 
@@ -144,9 +146,7 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     public OrderInfo order(
         final long accountId, final int instrumentId, final String clientOrderId, final Dropped dropped)
     {
-        requireAll(dropped);
-        return new StoredOrderReader(store)
-            .findByClientOrderId(accountId, instrumentId, clientOrderId, dropped, new QueryTimeout(clock));
+        return layoutOf(dropped).order(accountId, instrumentId, clientOrderId, dropped);
     }
 
     @Override
@@ -158,23 +158,21 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     @Override
     public OrderInfo closedOrder(final long orderId, final Dropped dropped)
     {
-        requireAll(dropped);
-        return new StoredOrderReader(store).closedOrders(List.of(orderId), Long.MAX_VALUE).get(orderId);
+        return layoutOf(dropped).closedOrder(orderId);
     }
 
     @Override
     public OrderInfo endOfChain(final long orderId, final Dropped dropped)
     {
-        requireAll(dropped);
-        final long lastId = chains.lastOrderId(orderId, new QueryTimeout(clock, StoredChainReader.TOO_LONG));
-        return new StoredOrderReader(store).closedOrders(List.of(lastId), Long.MAX_VALUE).get(lastId);
+        final OrderHistory layout = layoutOf(dropped);
+        return layout.closedOrder(
+            layout.lastOrderId(chains, orderId, new QueryTimeout(clock, StoredChainReader.TOO_LONG)));
     }
 
     @Override
     public List<OrderChangeRecord> changesOf(final OrderInfo order, final Dropped last)
     {
-        requireAll(last);
-        return new StoredOrderReader(store).changesOf(order, last, new QueryTimeout(clock));
+        return layoutOf(last).changesOf(order, last);
     }
 
     @Override
@@ -202,46 +200,29 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     @Override
     public List<OrderListView> orderLists(final long accountId, final HistoryQuery query, final Dropped dropped)
     {
-        requireAll(dropped);
-        return oldestFirst(
-            query, new StoredOrderListReader(store, accountId, dropped).find(query, null, new QueryTimeout(clock)));
+        return oldestFirst(query, layoutOf(dropped).orderLists(accountId, query, dropped));
     }
 
     @Override
     public OrderListView orderList(
         final long accountId, final long orderListId, final String clientListId, final Dropped dropped)
     {
-        requireAll(dropped);
-        final StoredOrderListReader lists = new StoredOrderListReader(store, accountId, dropped);
-        final HistoryQuery newest = HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1);
-        final List<OrderListView> found = OrderInfo.NONE == orderListId ?
-            lists.find(newest, clientListId, new QueryTimeout(clock)) : lists.read(List.of(orderListId), newest, null);
-        return found.isEmpty() ? null : found.get(0);
+        return layoutOf(dropped).orderList(accountId, orderListId, clientListId, dropped);
     }
 
-    private void requireAll(final Dropped dropped)
+    /** Throws unless a layout is complete up to {@code dropped}; otherwise a page could lack entries. */
+    private OrderHistory layoutOf(final Dropped dropped)
     {
-        HistoryCoverage.requireOrders(store, requireProgress(dropped));
+        final StoredPositions positions = StoredPositions.read(store, dropped.chainId());
+        final QueryTimeout timeout = new QueryTimeout(clock);
+        return positions.choosesCompact(dropped, (mainSeq) -> HistoryCoverage.requireOrders(store, mainSeq)) ?
+            new CompactOrderHistory(store, timeout, openWindow, positions.compactSeq()) :
+            new WideOrderHistory(store, timeout);
     }
 
-    /**
-     * Returns the last event that the bridge has written. Throws unless that is {@code dropped} or later; otherwise a
-     * page could lack entries.
-     */
     private long requireProgress(final Dropped dropped)
     {
-        final Row progress =
-            store.select("chain_id, event_seq FROM KS.settlement_progress WHERE id = ?", "main").one();
-        if (null == progress || dropped.chainId() != Long.parseUnsignedLong(progress.getString(0)))
-        {
-            throw ApiErrors.busy("the store holds nothing of this exchange yet");
-        }
-        if (progress.getLong(1) < dropped.eventSeq())
-        {
-            throw ApiErrors.busy("the store has the events up to " + progress.getLong(1) + ", this needs " +
-                (Long.MAX_VALUE == dropped.eventSeq() ? "later ones" : "those up to " + dropped.eventSeq()));
-        }
-        return progress.getLong(1);
+        return StoredPositions.read(store, dropped.chainId()).requireMain(dropped);
     }
 
     private static <T> List<T> oldestFirst(final HistoryQuery query, final List<T> found)

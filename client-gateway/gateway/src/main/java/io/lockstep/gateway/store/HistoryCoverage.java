@@ -2,8 +2,10 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The first event covered by the tables of public trades, deposits, withdrawals and client order ids. Earlier releases
@@ -13,6 +15,8 @@ import java.time.Instant;
  */
 record HistoryCoverage(long sinceSeq, Instant since)
 {
+    static final HistoryCoverage WHOLE = new HistoryCoverage(1, Instant.EPOCH);
+
     /** Reads the coverage. Throws a retryable error if the tables have not reached {@code eventSeq}. */
     static HistoryCoverage require(final StoreSession store, final long eventSeq)
     {
@@ -24,6 +28,31 @@ record HistoryCoverage(long sinceSeq, Instant since)
                 ", this needs it up to " + eventSeq);
         }
         return of(row);
+    }
+
+    /**
+     * As {@link #require}, for deposits and withdrawals. The compact layout writes them without the order tables, and
+     * then only the audit trail's coverage vouches for them.
+     */
+    static HistoryCoverage requireMovements(
+        final StoreSession store, final long progressEventSeq, final long eventSeq, final boolean hasCompact)
+    {
+        final Row audit = hasCompact ?
+            store.select("since_seq, since_at, event_seq FROM KS.history_progress WHERE id = ?", "audit").one() : null;
+        final HistoryCoverage ofAudit = null == audit || audit.getLong(2) < progressEventSeq ? null : of(audit);
+        if (null != ofAudit && ofAudit.isWhole())
+        {
+            return ofAudit;
+        }
+        try
+        {
+            requireOrders(store, progressEventSeq);
+            return require(store, eventSeq);
+        }
+        catch (final ApiException ex)
+        {
+            return Optional.ofNullable(ofAudit).orElseThrow(() -> ex);
+        }
     }
 
     /** Throws unless the candles are complete from the time {@code from} up to the event {@code eventSeq}. */

@@ -147,8 +147,14 @@ final class StoreSession implements AutoCloseable
     /** Runs a query given without the leading "SELECT". "KS." in it is replaced by the keyspace. */
     PagedRowIterator select(final String query, final Object... values)
     {
-        final SimpleStatement statement =
-            SimpleStatement.newInstance("SELECT " + query.replace("KS.", keyspace + '.'), values);
+        return selectPaged(PAGE_ROWS, query, values);
+    }
+
+    /** As {@link #select}, for large rows. */
+    PagedRowIterator selectPaged(final int rowsPerRequest, final String query, final Object... values)
+    {
+        final SimpleStatement statement = SimpleStatement.newInstance(
+            "SELECT " + query.replace("KS.", keyspace + '.'), values).setPageSize(rowsPerRequest);
         final CqlSession open = session;
         try
         {

@@ -2,6 +2,7 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.order.OrderField;
 
@@ -33,6 +34,27 @@ final class StoredChainReader
     {
     }
 
+    /**
+     * An order's place in a chain. Absent ids are {@link OrderInfo#NONE}.
+     *
+     * @param replacementId absent for an iceberg or a GTD order, which is closed before its replacement is placed.
+     */
+    record Link(long chainOrderId, boolean isReplaced, long replacementId)
+    {
+    }
+
+    /** The orders of one layout. */
+    interface Orders<T>
+    {
+        /** Null if the order is absent or has expired. */
+        T read(long orderId);
+
+        Link linkOf(T order);
+
+        /** The order that the account placed right after this one closed, or {@link OrderInfo#NONE}. */
+        long nextPlacedId(T closed, QueryTimeout timeout);
+    }
+
     StoredChainReader(final StoreSession store)
     {
         this.store = store;
@@ -41,33 +63,40 @@ final class StoredChainReader
     /** Returns the argument unless it is the id of a chain's first order. Throws a busy error if the reads run out. */
     long lastOrderId(final long chainOrderId, final QueryTimeout timeout)
     {
+        return lastOrderId(new WideOrders(), chainOrderId, timeout);
+    }
+
+    <T> long lastOrderId(final Orders<T> orders, final long chainOrderId, final QueryTimeout timeout)
+    {
         Progress reached = progressOf(chainOrderId);
-        Row last = row(reached.orderId());
+        T last = orders.read(reached.orderId());
         int reads = 1;
-        if (chainOrderId != reached.orderId() && !continues(last, chainOrderId))
+        if (chainOrderId != reached.orderId() && (null == last || chainOrderId != orders.linkOf(last).chainOrderId()))
         {
             // The row has expired, or the store has been rebuilt.
             reached = new Progress(chainOrderId, false);
-            last = row(chainOrderId);
+            last = orders.read(chainOrderId);
             reads++;
         }
-        while (!reached.isLast() && null != last && CloseReason.REPLACED.name().equals(last.getString("close_reason")))
+        while (!reached.isLast() && null != last && orders.linkOf(last).isReplaced())
         {
             timeout.check();
-            reads += last.isNull("replaced_by_order_id") ? SEARCH_READS : 1;
+            final long namedId = orders.linkOf(last).replacementId();
+            reads += OrderInfo.NONE == namedId ? SEARCH_READS : 1;
             if (reads > MAX_READS)
             {
                 throw ApiErrors.busy("orderId: the chain of order " + chainOrderId + " takes more than " + MAX_READS +
                     " reads of the store; " + TOO_LONG);
             }
-            last = replacementOf(last, timeout);
+            final long nextId = OrderInfo.NONE == namedId ? orders.nextPlacedId(last, timeout) : namedId;
+            last = OrderInfo.NONE == nextId ? null : orders.read(nextId);
             if (null == last)
             {
                 break;
             }
             // A replacement through another API than FIX begins a chain of its own.
-            reached = continues(last, chainOrderId) ?
-                new Progress(last.getLong("order_id"), false) : new Progress(reached.orderId(), true);
+            reached = chainOrderId == orders.linkOf(last).chainOrderId() ?
+                new Progress(nextId, false) : new Progress(reached.orderId(), true);
             remember(chainOrderId, reached);
         }
         return reached.orderId();
@@ -87,34 +116,36 @@ final class StoredChainReader
         }
     }
 
-    private static boolean continues(final Row order, final long chainOrderId)
+    private final class WideOrders implements Orders<Row>
     {
-        return null != order && OrderRowDecoder.has(order, CHAIN_ORDER_ID) &&
-            chainOrderId == order.getLong(CHAIN_ORDER_ID);
-    }
-
-    private Row replacementOf(final Row order, final QueryTimeout timeout)
-    {
-        if (!order.isNull("replaced_by_order_id"))
+        @Override
+        public Row read(final long orderId)
         {
-            return row(order.getLong("replaced_by_order_id"));
+            final Row row = store.select("* FROM KS.orders WHERE order_id = ?", orderId).one();
+            return OrderRowDecoder.isExpired(row) ? null : row;
         }
-        // An iceberg or a GTD order is closed, and the account's next event accepts its replacement.
-        final long closedNs = OrderRowDecoder.timeNs(order, "updated_at");
-        final AccountEventScanner scanner = new AccountEventScanner(store, order.getLong("user_id"), true);
-        scanner.within(closedNs, closedNs);
-        final Iterator<Row> accepted = scanner.rows(
-            "order_id, event_seq, event_type FROM KS.order_history",
-            (event) -> event.getLong("event_seq") > order.getLong("event_seq") &&
-            StoredOrderReader.isBeginning(event.getString("event_type")), timeout);
 
-        return accepted.hasNext() ? row(accepted.next().getLong("order_id")) : null;
-    }
+        @Override
+        public Link linkOf(final Row order)
+        {
+            return new Link(
+                OrderRowDecoder.has(order, CHAIN_ORDER_ID) ? order.getLong(CHAIN_ORDER_ID) : OrderInfo.NONE,
+                CloseReason.REPLACED.name().equals(order.getString("close_reason")),
+                OrderRowDecoder.number(order, "replaced_by_order_id"));
+        }
 
-    /** Null if the row is absent or has expired. */
-    private Row row(final long orderId)
-    {
-        final Row row = store.select("* FROM KS.orders WHERE order_id = ?", orderId).one();
-        return OrderRowDecoder.isExpired(row) ? null : row;
+        @Override
+        public long nextPlacedId(final Row order, final QueryTimeout timeout)
+        {
+            final long closedNs = OrderRowDecoder.timeNs(order, "updated_at");
+            final AccountEventScanner scanner = new AccountEventScanner(store, order.getLong("user_id"), true);
+            scanner.within(closedNs, closedNs);
+            final Iterator<Row> accepted = scanner.rows(
+                "order_id, event_seq, event_type FROM KS.order_history",
+                (event) -> event.getLong("event_seq") > order.getLong("event_seq") &&
+                StoredOrderReader.isBeginning(event.getString("event_type")), timeout);
+
+            return accepted.hasNext() ? accepted.next().getLong("order_id") : OrderInfo.NONE;
+        }
     }
 }

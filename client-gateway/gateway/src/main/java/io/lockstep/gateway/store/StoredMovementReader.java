@@ -39,9 +39,9 @@ final class StoredMovementReader
         final HistoryQuery query,
         final Predicate<MoneyMovement> filter,
         final Dropped dropped,
+        final HistoryCoverage coverage,
         final QueryTimeout timeout)
     {
-        final HistoryCoverage coverage = HistoryCoverage.require(store, dropped.eventSeq());
         final List<MoneyMovement> found = new ArrayList<>();
         final TradeTimeIndex times = new TradeTimeIndex(store, 0);
         final long lastSeq = Long.MAX_VALUE == query.endNs() ? dropped.eventSeq() :

@@ -21,10 +21,10 @@ final class StoredTradeReader
         "WRITETIME(price) AS written_at");
     private static final String SUBJECT = "the trades of a market";
 
-    private final StoreSession store;
     private final QueryTimeout timeout;
     private final HistoryCoverage coverage;
     private final HistoryQuery query;
+    private final Source source;
     private final TradeIdGaps gaps;
     private final long firstId;
     private final long lastId;
@@ -36,9 +36,10 @@ final class StoredTradeReader
         final QueryTimeout timeout,
         final HistoryCoverage coverage,
         final HistoryQuery query,
-        final long lastTradeId)
+        final long lastTradeId,
+        final Source source)
     {
-        this.store = store;
+        this.source = source;
         this.timeout = timeout;
         this.coverage = coverage;
         this.query = query;
@@ -53,8 +54,14 @@ final class StoredTradeReader
         }
     }
 
+    /** Iterates over the market's trades in an inclusive range of ids, in the query's direction. */
+    interface Source
+    {
+        Iterator<TakerTrade> trades(long firstId, long lastId, TradeIdGaps gaps);
+    }
+
     /** A trade with the id of its taker order. */
-    private record TakerTrade(TradeView trade, long takerOrderId)
+    record TakerTrade(TradeView trade, long takerOrderId)
     {
         static TakerTrade of(final Row row)
         {
@@ -74,9 +81,10 @@ final class StoredTradeReader
         }
     }
 
-    private Iterator<Row> rows(final long first, final long last)
+    static Source marketTrades(final StoreSession store, final HistoryQuery query)
     {
-        return TABLE.rows(store, query.instrumentId(), first, last, query.isOldestFirst(), gaps);
+        return (first, last, gaps) -> Iterators.map(
+            TABLE.rows(store, query.instrumentId(), first, last, query.isOldestFirst(), gaps), TakerTrade::of);
     }
 
     /** Returns the trades in the query's direction. */
@@ -91,12 +99,12 @@ final class StoredTradeReader
     /** Passes on the trades in the query's direction, without keeping them. */
     void forEach(final Consumer<TradeView> reader)
     {
-        final Iterator<Row> rows = rows(Math.max(firstId, firstCoveredId), lastId);
+        final Iterator<TakerTrade> rows = source.trades(Math.max(firstId, firstCoveredId), lastId, gaps);
         int count = 0;
         while (count < query.limit() && rows.hasNext())
         {
             timeout.check();
-            final TradeView trade = TakerTrade.of(rows.next()).trade;
+            final TradeView trade = rows.next().trade;
             if (isWithinTimes(trade))
             {
                 reader.accept(trade);
@@ -113,12 +121,12 @@ final class StoredTradeReader
         final List<AggregateTrade> found = new ArrayList<>();
         // Read one trade earlier, to detect whether the first trade continues an aggregate.
         final long beginId = Math.max(firstId, firstCoveredId);
-        final Iterator<Row> rows = rows(beginId - 1, lastId);
+        final Iterator<TakerTrade> rows = source.trades(beginId - 1, lastId, gaps);
         final List<TakerTrade> group = new ArrayList<>();
         while (found.size() < query.limit() && rows.hasNext())
         {
             timeout.check();
-            final TakerTrade next = TakerTrade.of(rows.next());
+            final TakerTrade next = rows.next();
             if (!group.isEmpty() && !next.isAggregatedWith(group.get(0)))
             {
                 add(group, beginId, found);
