@@ -116,7 +116,8 @@ final class BridgeMetrics
                 .add(AGES, status.eventAges(), sink.name());
             if (null != status.position())
             {
-                scrape.add(EVENT_SEQ, status.position().eventSeq(), sink.name());
+                // Rows that wait for their interval are no backlog, and must not fire the alerts on lag.
+                scrape.add(EVENT_SEQ, Math.max(status.position().eventSeq(), status.takenEventSeq()), sink.name());
             }
         }
         if (null != operations)

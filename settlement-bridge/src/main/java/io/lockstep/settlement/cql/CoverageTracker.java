@@ -28,6 +28,8 @@ public final class CoverageTracker
      * that table.
      */
     public static final String LEDGER = "ledger";
+    /** The tables of {@link CompactProjection}. Only a store that has ever had them has this row. */
+    public static final String COMPACT = "compact";
 
     private final String id;
     private final KeyRange range;
@@ -50,6 +52,7 @@ public final class CoverageTracker
             case RECORDS -> List.of(AUDIT);
             case ORDERS -> List.of(HISTORY, ORDERS);
             case STATISTICS -> List.of(SUMS);
+            case COMPACT -> List.of(COMPACT);
         };
     }
 
@@ -73,6 +76,8 @@ public final class CoverageTracker
             case ORDERS -> hasEnded.test(ORDERS);
             case RECORDS -> hasEnded.test(ORDERS) && isBehind.test(AUDIT);
             case STATISTICS -> hasEnded.test(SUMS);
+            case COMPACT -> isBehind.test(COMPACT) ||
+                progress.coverage(COMPACT).stream().anyMatch((row) -> 1 != row.getLong("since_seq"));
             default -> idsOf(group).stream().anyMatch(isBehind);
         };
     }

@@ -12,6 +12,7 @@ import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.StoreUnfitException;
+import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Applies {@code schema/trading.cql}: creates missing tables and adds missing columns. No DDL runs if the schema is
+ * Applies the files in {@code schema/}: creates missing tables and adds missing columns. No DDL runs if the schema is
  * complete. Permissions on the keyspace suffice, unless the keyspace itself must be created. Stateless.
  */
 public final class CqlSchema
@@ -36,6 +37,7 @@ public final class CqlSchema
 
     static final String VERSION_TABLE = "schema_version";
 
+    private static final String COMPACT_FILE = "compact.cql";
     private static final Logger LOG = LoggerFactory.getLogger(CqlSchema.class);
     /** Key of the schema_version row that locks other bridges out while a rebuild drops the tables. */
     private static final String DROPPING = "dropping";
@@ -63,7 +65,17 @@ public final class CqlSchema
     /** Returns the statements that create the keyspace and then each table. */
     public static List<String> statements(final SettlementConfiguration configuration)
     {
-        final String text = UncheckedIo.resource(CqlSchema.class, "/schema/trading.cql").lines()
+        final List<String> statements = new ArrayList<>(statements("trading.cql", configuration));
+        if (!configuration.cqlOmittedGroups().contains(TableGroup.COMPACT))
+        {
+            statements.addAll(statements(COMPACT_FILE, configuration));
+        }
+        return statements;
+    }
+
+    private static List<String> statements(final String file, final SettlementConfiguration configuration)
+    {
+        final String text = UncheckedIo.resource(CqlSchema.class, "/schema/" + file).lines()
             .filter((line) -> !line.startsWith("--"))
             .collect(Collectors.joining("\n"))
             .replace("${keyspace}", configuration.cqlKeyspace())
@@ -137,7 +149,7 @@ public final class CqlSchema
     private static void purgeWithoutRepair(final DdlRunner changes, final SettlementConfiguration configuration)
     {
         final StoreInspector store = changes.inspect();
-        for (final Table table : Table.values())
+        for (final Table table : Table.inSchemaOf(configuration))
         {
             if (store.isScylla() && 0 != configuration.cqlRetentionSeconds(table.kind()) &&
                 store.purgesAfterRepair(configuration.cqlKeyspace(), table.cqlName()))
@@ -285,6 +297,12 @@ public final class CqlSchema
             complete(session, changes, keyspace, tables.subList(0, 1));
             // trading.cql lists the writer lease and the progress tables first.
             final List<String> names = new ArrayList<>(tables.stream().skip(1).map(TableDefinition::name).toList());
+            // An earlier layout's tables would keep events that the rebuild may be about to replace.
+            final Map<String, Set<String>> columns = changes.columns(changes.liveNodes().get(0), keyspace);
+            statements(COMPACT_FILE, configuration).stream().map(TableDefinition::parse)
+                .filter((table) -> !names.contains(table.name()) &&
+                table.types().keySet().equals(columns.get(table.name())))
+                .forEach((table) -> names.add(table.name()));
             names.add(VERSION_TABLE);
             for (final String name : names)
             {

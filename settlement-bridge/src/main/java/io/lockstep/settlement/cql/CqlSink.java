@@ -58,8 +58,8 @@ public final class CqlSink implements EventSink
     /** Key of the progress row of settled_trades and balances. */
     public static final String TRADES = "trades";
 
-    /** Key of the progress row of settled_trades and balances that survives a crash of the store. */
-    static final String TRADES_SYNCED = "trades synced";
+    /** Ends the key of the trades' progress row that survives a crash of the store. */
+    static final String SYNCED_SUFFIX = " synced";
 
     private static final Logger LOG = LoggerFactory.getLogger(CqlSink.class);
     private static final int MAX_TRADE_REQUESTS = 128;
@@ -270,7 +270,7 @@ public final class CqlSink implements EventSink
         final String name = nodes.current().name();
         synced = progress.onDisk();
         storedSyncedSeq = synced.eventSeq();
-        appended = new Mark(progress.trades(name), 0);
+        appended = new Mark(progress.trades(store.tradesId(), name), 0);
         status.trades(appended.eventSeq());
         status.position(progress.acknowledged(name));
         return progress;
@@ -278,7 +278,7 @@ public final class CqlSink implements EventSink
 
     private void startWriter(final StoreProgress progress)
     {
-        tradesSynced = new SyncedPositionTracker(progress.tradesOnDisk(), store.syncDelayNs());
+        tradesSynced = new SyncedPositionTracker(progress.tradesOnDisk(store.tradesId()), store.syncDelayNs());
         openedSeq = appended.eventSeq();
         onTimeNs = System.nanoTime();
         hasChain = 0 != appended.position().chainId();
@@ -313,7 +313,8 @@ public final class CqlSink implements EventSink
         return (batch, isLast) ->
         {
             fence.renew();
-            binder.send(tradeRows.map(batch), RowBatch.timeOfLast(batch), Instant.now(), to::send);
+            binder.send(tradeRows.map(batch, store.hasBalancesWithTrades()),
+                RowBatch.timeOfLast(batch), Instant.now(), to::send);
             to.await();
         };
     }
@@ -353,8 +354,13 @@ public final class CqlSink implements EventSink
             final NodeWatcher.Nodes now = watcher.current();
             final String name = isRepaired(now.changeCount()) ? now.name() : StoreProgress.REWRITING;
             final Mark mark = lowest();
+            status.taken(groups.lowestTakenSeq(appended.eventSeq()));
             if (mark.eventSeq() > held.eventSeq() || isForced && 0 != mark.eventSeq())
             {
+                if (!store.hasBalancesWithTrades())
+                {
+                    to.send(binder.bind(RowMapper.progress(range.rowId(TRADES), mark.position(), name, Instant.now())));
+                }
                 to.send(binder.bind(RowMapper.progress(range.rowId(MAIN), mark.position(), name, Instant.now())),
                     () -> onStored(mark));
             }
@@ -449,7 +455,8 @@ public final class CqlSink implements EventSink
             requireChain(batch.get(0));
             final SettlementEvent last = batch.get(batch.size() - 1);
             tables.onSending(last.eventSeq());
-            statements.send(trades.map(batch), RowBatch.timeOfLast(batch), Instant.now(), runner::send);
+            statements.send(trades.map(batch, store.hasBalancesWithTrades()),
+                RowBatch.timeOfLast(batch), Instant.now(), runner::send);
             runner.await();
             failPoints.accept(FailPoint.TRADES_DURABLE);
             onAppended(batch);
@@ -477,7 +484,7 @@ public final class CqlSink implements EventSink
         status.trades(appended.eventSeq());
         status.running();
         // This write is not awaited here: the next append() or check() awaits it.
-        runner.send(progressStatement(TRADES, appended.position()));
+        runner.send(progressStatement(store.tradesId(), appended.position()));
         rewriter.onStored(appended.eventSeq());
         final long nowNs = System.nanoTime();
         final boolean isBehind = null != feed && batch.size() > 1 &&
@@ -626,7 +633,7 @@ public final class CqlSink implements EventSink
         final List<Row> rows = new ArrayList<>();
         if (haveTradesMoved && 0 != tradesSynced.position().eventSeq())
         {
-            rows.add(progress(TRADES_SYNCED, tradesSynced.position()));
+            rows.add(progress(store.tradesId() + SYNCED_SUFFIX, tradesSynced.position()));
         }
         final SinkPosition lowest = projections.lowestSynced(tradesSynced.position());
         if (lowest.eventSeq() > storedSyncedSeq)
@@ -660,7 +667,7 @@ public final class CqlSink implements EventSink
             // An idle sink would never replace the progress row that the node lost.
             if (0 != appended.eventSeq())
             {
-                writeProgress(TRADES, appended.position());
+                writeProgress(store.tradesId(), appended.position());
             }
         }
         return changeCount == repairedChangeCount;
@@ -731,6 +738,7 @@ public final class CqlSink implements EventSink
     {
         closeWriter();
         status.groups(List.of());
+        status.taken(0);
         if (null != session)
         {
             try

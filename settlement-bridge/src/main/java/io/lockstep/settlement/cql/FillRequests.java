@@ -70,7 +70,7 @@ final class FillRequests
     }
 
     /** A group gets no new rows while it is being filled, so a fill that cannot end must not begin. */
-    private boolean hasFirstEvent(final long chainId) throws InterruptedException
+    boolean hasFirstEvent(final long chainId) throws InterruptedException
     {
         final long endNs = System.nanoTime() + FIRST_EVENT_TIMEOUT_NS;
         String reason = "the nodes do not answer";

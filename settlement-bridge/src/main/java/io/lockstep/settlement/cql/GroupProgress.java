@@ -29,6 +29,7 @@ final class GroupProgress
     private volatile List<CoverageTracker> coverages = List.of();
     private volatile Mark acknowledged;
     private volatile long firstTimeNs;
+    private volatile long takenSeq;
     /** What the group's own rows in the store say. */
     private volatile Mark recorded;
     private SinkPosition recordedSynced;
@@ -89,6 +90,7 @@ final class GroupProgress
             firstTimeNs = Long.parseLong(words[3]);
         }
         synced = new SyncedPositionTracker(onDisk, syncDelayNs);
+        takenSeq = 0;
         acknowledged = mark;
         recorded = mark;
         recordedSynced = onDisk;
@@ -160,6 +162,18 @@ final class GroupProgress
         }
     }
 
+    /** Called by the pass, once all rows up to an event are stored or held back. */
+    void onTaken(final long eventSeq)
+    {
+        takenSeq = eventSeq;
+    }
+
+    /** Any thread may call this. */
+    long takenSeq()
+    {
+        return Math.max(takenSeq, published().eventSeq());
+    }
+
     Mark acknowledged()
     {
         return acknowledged;
@@ -193,6 +207,7 @@ final class GroupProgress
     void fallBack()
     {
         synced.onNodeChange();
+        takenSeq = 0;
         acknowledged = new Mark(synced.position(), 0);
         recorded = acknowledged;
         recordedNodes = null;

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.settlement.sink.RecordKind;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
@@ -7,6 +8,7 @@ import io.lockstep.settlement.source.SettlementEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * Turns events into the rows of one group of tables, for one shard. A new group needs a {@link TableGroup}, its
@@ -28,10 +30,19 @@ interface Projection
         final SettlementConfiguration configuration,
         final KeyRange range,
         final RowReader store,
+        final LongPredicate isSkipped,
         final boolean isRewrite)
     {
-        return new RowMapper(System::currentTimeMillis, store, range, Set.of(group),
+        if (TableGroup.COMPACT == group)
+        {
+            return new CompactProjection(
+                System::currentTimeMillis, store, isSkipped, 0 != configuration.cqlRetentionSeconds(RecordKind.MONEY));
+        }
+        final Projection rows = new RowMapper(System::currentTimeMillis, store, range, Set.of(group),
             isRewrite ? 0 : configuration.cqlStatisticsIntervalMs()).asProjection();
+        // This group is never omitted or filled, so it can take over the balances at any position.
+        return TableGroup.REFERENCE == group && 0 != configuration.cqlBalancesIntervalMs() ?
+            new HeldBalances(rows, range, configuration.cqlBalancesIntervalMs()) : rows;
     }
 
     /**
@@ -46,7 +57,7 @@ interface Projection
      * Returns the rows that were held back and are due. Called after each batch, and several times a second while
      * there is none.
      *
-     * @param isUrgent whether all rows are due, because the instance is about to be dropped.
+     * @param isUrgent whether all rows are due, because events have paused or the instance is about to be dropped.
      */
     default List<Row> release(final boolean isUrgent)
     {

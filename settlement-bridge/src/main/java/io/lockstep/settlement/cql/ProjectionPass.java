@@ -1,7 +1,9 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One thread that reads the events once for several groups of tables, and packs their rows into the same requests.
@@ -42,6 +45,9 @@ final class ProjectionPass implements BatchPipeline.Target
         void onEnded();
     }
 
+    /** After so long without an event, holding rows back saves little, and would keep the store incomplete. */
+    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final ShardStore store;
     private final Host host;
     private final List<GroupProgress> groups;
@@ -60,6 +66,7 @@ final class ProjectionPass implements BatchPipeline.Target
     private final UnsyncedEventRewriter rewriter;
     private volatile SinkPosition given;
     private volatile long storedSeq;
+    private long givenNs;
     private volatile Throwable failure;
     private volatile boolean hasEnded;
     private volatile boolean isAborted;
@@ -118,7 +125,7 @@ final class ProjectionPass implements BatchPipeline.Target
         final long inheritedSeq = host.limit(true);
         unsynced = new UnsyncedRowCache((keys) -> readInherited(reader, keys, inheritedSeq));
         groups.forEach((group) -> members.add(new Member(
-            group, Projection.of(group.group(), store.configuration(), store.range(), unsynced, false),
+            group, store.newProjection(group.group(), unsynced, false),
             null == store.feed() ? 0 : group.acknowledged().eventSeq())));
         final boolean isFilling = groups.stream().allMatch((group) -> group.phase().isFilling());
         events = null == store.feed() ? null : new PacedEvents(
@@ -194,13 +201,15 @@ final class ProjectionPass implements BatchPipeline.Target
         if (!batch.isEmpty())
         {
             given = SinkPosition.after(batch.get(batch.size() - 1));
+            givenNs = System.nanoTime();
         }
+        final boolean isUrgent = isLast || given.eventSeq() <= singlyUntil || System.nanoTime() - givenNs > PAUSE_NS;
         final List<Row> rows = new ArrayList<>();
         final Map<GroupProgress, Mark> completed = new HashMap<>();
         SettlementEvent last = null;
         for (final Member member : members)
         {
-            map(member, batch, true, isLast || given.eventSeq() <= singlyUntil, rows);
+            map(member, batch, true, isUrgent, rows);
             last = null == member.last ? last : member.last;
             final SettlementEvent complete = null == member.last ? null : member.projection.complete(member.last);
             if (null != complete && (complete != member.complete || null == events))
@@ -230,10 +239,26 @@ final class ProjectionPass implements BatchPipeline.Target
             // Another bridge may have wiped the store meanwhile; progress must then not claim the deleted rows.
             host.renew(groups);
             completed.forEach(GroupProgress::onStored);
+            groups.forEach((group) -> group.onTaken(sentSeq));
+            sendPagesProgress(completed, next);
             storedSeq = Math.max(storedSeq, sentSeq);
             rewriter.onStored(storedSeq);
             host.sendProgress(next);
         };
+    }
+
+    /** "main" may trail by a whole interval of held rows, and a busy account's queries could never wait for it. */
+    private void sendPagesProgress(final Map<GroupProgress, Mark> completed, final StatementRunner to)
+        throws InterruptedException
+    {
+        for (final Map.Entry<GroupProgress, Mark> group : completed.entrySet())
+        {
+            if (TableGroup.COMPACT == group.getKey().group())
+            {
+                to.send(statements.bind(RowMapper.progress(CompactLayout.PROGRESS_ID, group.getValue().position(),
+                    store.nodes().current().name(), Instant.now())));
+            }
+        }
     }
 
     private void map(
@@ -289,7 +314,7 @@ final class ProjectionPass implements BatchPipeline.Target
         final RowStatementBinder binder = store.statements().copy();
         final RowReader reader = store.newReader();
         final List<Member> copies = groups.stream().map((group) -> new Member(
-            group, Projection.of(group.group(), store.configuration(), store.range(), reader, true),
+            group, store.newProjection(group.group(), reader, true),
             group.synced().eventSeq())).toList();
         return (batch, isLast) ->
         {

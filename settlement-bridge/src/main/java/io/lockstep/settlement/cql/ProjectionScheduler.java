@@ -1,7 +1,6 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.DriverException;
-import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -122,7 +121,21 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             final GroupProgress own = new GroupProgress(group, store.range(), store.syncDelayNs());
             final boolean isOmitted = store.configuration().cqlOmittedGroups().contains(group);
             own.phase(own.storedPhase(progress));
-            final boolean isToFill = toFill.contains(group);
+            if (TableGroup.COMPACT == group && 0 == own.phase().generation() &&
+                progress.coverage(CoverageTracker.COMPACT).isEmpty())
+            {
+                // A store that never had this group gets no row about it.
+                if (isOmitted)
+                {
+                    continue;
+                }
+                if (null != trades)
+                {
+                    CompactProjection.requireNoLeftovers(store);
+                }
+            }
+            final boolean isToFill =
+                toFill.contains(group) || null != trades && !isOmitted && isOfNewLayout(own, progress, main);
             if (null != trades && 0 != main.chainId() && (isOmitted || isToFill))
             {
                 // An omitted table may be emptied, so none of its earlier positions counts.
@@ -154,6 +167,19 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         return null != trades && fills.isPending();
     }
 
+    /**
+     * Returns whether a change of layout has switched the group on, so that it must be filled unasked. Pages are of no
+     * use unless they are complete. The wide tables are, so they begin at "main" if the first event is gone.
+     */
+    private boolean isOfNewLayout(final GroupProgress own, final StoreProgress progress, final SinkPosition main)
+        throws InterruptedException
+    {
+        final boolean isWideAfterCompact = Set.of(TableGroup.ORDERS, TableGroup.LEDGER).contains(own.group()) &&
+            !progress.coverage(CoverageTracker.COMPACT).isEmpty() && null != store.feed();
+        return !own.phase().isFilling() && own.wasOmitted(progress, main.eventSeq()) &&
+            (TableGroup.COMPACT == own.group() || isWideAfterCompact && fills.hasFirstEvent(main.chainId()));
+    }
+
     /** The coverage of an omitted group does not advance beyond the current event. */
     private List<Row> omitted(final String id, final StoreProgress progress, final long eventSeq)
     {
@@ -173,7 +199,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
 
     private void onStoredTrades(final StoreProgress progress)
     {
-        final SinkPosition stored = progress.trades(store.nodes().current().name());
+        final SinkPosition stored = progress.trades(store.tradesId(), store.nodes().current().name());
         tradesSeq = stored.eventSeq();
         // While the journal lags, it reaches an older position first.
         if (null == unproven || null == store.feed() || unproven.eventSeq() <= store.feed().journal().lastEventSeq())
@@ -305,9 +331,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     /** The operator may have skipped it in another bridge, or before a restart. */
     private boolean trySkip(final long eventSeq)
     {
-        final boolean isSkipped = null != PagedRowReader.one(store.session(), SimpleStatement.newInstance(
-            "SELECT event_seq FROM " + store.configuration().cqlKeyspace() +
-            ".skipped_events WHERE id = ? AND event_seq = ?", CqlSink.MAIN, eventSeq).setIdempotent(true));
+        final boolean isSkipped = store.isSkipped(eventSeq);
         if (isSkipped)
         {
             skippedSeqs.add(eventSeq);
@@ -588,6 +612,13 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             lowest = slot.isCounted && mark.eventSeq() < lowest.eventSeq() ? mark : lowest;
         }
         return lowest;
+    }
+
+    /** As {@link #lowest}, but a group that holds rows back on purpose counts with the last event that it has taken. */
+    long lowestTakenSeq(final long ofTrades)
+    {
+        return slots.stream().filter((slot) -> slot.isCounted).mapToLong((slot) -> slot.progress.takenSeq())
+            .reduce(ofTrades, Math::min);
     }
 
     SinkPosition lowestSynced(final SinkPosition ofTrades)

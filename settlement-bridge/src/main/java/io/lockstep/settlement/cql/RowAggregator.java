@@ -32,7 +32,7 @@ final class RowAggregator
     private final int accountCapacity;
     private final long intervalNs;
     private final Map<Table, Memory> memories = new EnumMap<>(Table.class);
-    /** The changed rows of account_statistics that have not been returned yet. */
+    /** The changed rows that have not been returned yet. */
     private final Map<RowKey, Row> held = new HashMap<>();
     private final List<Sum> parts = new ArrayList<>();
     private Instant wholeAfter = Instant.MIN;
@@ -60,7 +60,7 @@ final class RowAggregator
 
     /**
      * @param accountCapacity the most rows of account_statistics to remember.
-     * @param intervalNs minimum time between two releases of those rows; with 0, none is held back.
+     * @param intervalNs minimum time between two releases of changed rows; with 0, none is held back.
      */
     RowAggregator(final RowReader store, final int accountCapacity, final long intervalNs)
     {
@@ -132,7 +132,7 @@ final class RowAggregator
         {
             final Row sum = sum(before.get(key), itsParts);
             remember(key, new Sum(sum, itsParts.get(0).periodBegin));
-            if (sum != before.get(key) && 0 != intervalNs && Table.ACCOUNT_STATISTICS == key.table())
+            if (sum != before.get(key) && 0 != intervalNs)
             {
                 held.put(key, sum);
             }

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,7 +39,7 @@ final class RowStatementBinder
     /** Prepares the INSERT of every table. The tables must exist. */
     RowStatementBinder(final CqlSession session, final SettlementConfiguration configuration)
     {
-        this(session, configuration, configuration.cqlKeyspace(), EnumSet.allOf(Table.class));
+        this(session, configuration, configuration.cqlKeyspace(), Table.inSchemaOf(configuration));
     }
 
     RowStatementBinder(

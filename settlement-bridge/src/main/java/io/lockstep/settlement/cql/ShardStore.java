@@ -1,8 +1,10 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.TableGroup;
 
 import java.util.concurrent.TimeUnit;
 
@@ -36,6 +38,29 @@ record ShardStore(
     StoreProgress progress()
     {
         return StoreProgress.read(session, configuration.cqlKeyspace(), range);
+    }
+
+    /** Returns the id of the progress row from which settled_trades resumes. "trades" vouches for the balances too. */
+    String tradesId()
+    {
+        return hasBalancesWithTrades() ? CqlSink.TRADES : Table.SETTLED_TRADES.cqlName();
+    }
+
+    boolean hasBalancesWithTrades()
+    {
+        return 0 == configuration.cqlBalancesIntervalMs();
+    }
+
+    boolean isSkipped(final long eventSeq)
+    {
+        return null != PagedRowReader.one(session, SimpleStatement.newInstance(
+            "SELECT event_seq FROM " + configuration.cqlKeyspace() + ".skipped_events WHERE id = ? AND event_seq = ?",
+            CqlSink.MAIN, eventSeq).setIdempotent(true));
+    }
+
+    Projection newProjection(final TableGroup group, final RowReader reader, final boolean isRewrite)
+    {
+        return Projection.of(group, configuration, range, reader, this::isSkipped, isRewrite);
     }
 
     RowReader newReader()

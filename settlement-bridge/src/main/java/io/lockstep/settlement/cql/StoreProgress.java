@@ -108,10 +108,10 @@ final class StoreProgress
     }
 
     /** Returns the position from which trades and balances resume, by the same rule as {@link #acknowledged}. */
-    SinkPosition trades(final String nodes)
+    SinkPosition trades(final String id, final String nodes)
     {
-        return own(progress, CqlSink.TRADES).stream().filter((row) -> nodes.equals(row.getString("nodes")))
-            .map(StoreProgress::position).reduce(later(acknowledged(nodes), tradesOnDisk()), StoreProgress::later);
+        return own(progress, id).stream().filter((row) -> nodes.equals(row.getString("nodes")))
+            .map(StoreProgress::position).reduce(later(acknowledged(nodes), tradesOnDisk(id)), StoreProgress::later);
     }
 
     /** Returns the highest event of "main", whether or not a writer may resume from it. */
@@ -120,9 +120,9 @@ final class StoreProgress
         return own(progress, CqlSink.MAIN).stream().mapToLong((row) -> position(row).eventSeq()).max().orElse(0);
     }
 
-    SinkPosition tradesOnDisk()
+    SinkPosition tradesOnDisk(final String id)
     {
-        return later(onDisk(), position(row(CqlSink.TRADES_SYNCED)));
+        return later(onDisk(), position(row(id + CqlSink.SYNCED_SUFFIX)));
     }
 
     /** Returns the first position unless the second is beyond it. */

@@ -1,17 +1,21 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.projection.compact.CompactTable;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.settlement.sink.RecordKind;
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.TableGroup;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The tables that events are written to, with their columns in the order of trading.cql. A test compares the two. */
+/** The tables that events are written to, with their columns in the order of the schema. A test compares the two. */
 public enum Table
 {
     /** One row per asset. */
@@ -117,13 +121,30 @@ public enum Table
         "event_seq:bigint updated_at:timestamp updated_at_ns:bigint"),
     /** The sink's positions, one mutable row each. */
     SETTLEMENT_PROGRESS(1, 1, "id:text chain_id:text event_seq:bigint position:bigint chain_hash:text " +
-        "nodes:text updated_at:timestamp");
+        "nodes:text updated_at:timestamp"),
+    EVENT_BLOCKS(CompactTable.EVENT_BLOCKS),
+    ACCOUNT_PAGES(CompactTable.ACCOUNT_PAGES),
+    MARKET_PAGES(CompactTable.MARKET_PAGES),
+    ORDER_PAGES(CompactTable.ORDER_PAGES),
+    ORDER_UPDATES(CompactTable.ORDER_UPDATES),
+    LIST_PAGES(CompactTable.LIST_PAGES),
+    PAGE_BUCKETS(CompactTable.PAGE_BUCKETS),
+    CLIENT_IDS(CompactTable.CLIENT_IDS),
+    /** In the compact layout, one row per adjustment and per side of a transfer. */
+    TRANSFERS(2, 3, "user_id:bigint month:int event_seq:bigint asset_id:int event_type:text transfer_id:text " +
+        "amount:bigint counterparty_user_id:bigint note:text created_at:timestamp");
 
     private final int partitionKeyColumns;
     private final int primaryKeyColumns;
     private final List<String> columns = new ArrayList<>();
     private final List<String> types = new ArrayList<>();
     private final Map<String, Integer> indexes = new HashMap<>();
+
+    Table(final CompactTable table)
+    {
+        this(table.partitionKeyColumns(), table.keyColumns().size(),
+            String.join(":bigint ", table.keyColumns()) + ":bigint " + CompactTable.DATA + ":blob");
+    }
 
     Table(final int partitionKeyColumns, final int primaryKeyColumns, final String definition)
     {
@@ -139,6 +160,22 @@ public enum Table
         }
     }
 
+    public static Table of(final CompactTable table)
+    {
+        return valueOf(table.name());
+    }
+
+    /** Returns the tables that a bridge with this configuration creates. */
+    public static Set<Table> inSchemaOf(final SettlementConfiguration configuration)
+    {
+        final Set<Table> tables = EnumSet.allOf(Table.class);
+        if (configuration.cqlOmittedGroups().contains(TableGroup.COMPACT))
+        {
+            tables.removeIf((table) -> TableGroup.COMPACT == table.group());
+        }
+        return tables;
+    }
+
     public String cqlName()
     {
         return name().toLowerCase(java.util.Locale.ROOT);
@@ -150,9 +187,10 @@ public enum Table
         return switch (this)
         {
             case SETTLED_TRADES, USER_TRADES, MARKET_TRADES, TRADE_DAYS, ORDER_HISTORY, ORDERS, ORDER_LISTS,
-                ORDERS_BY_CLIENT_ID, ORDER_DECREMENTS, TRAILING_STOPS, REJECTED_COMMANDS -> RecordKind.TRADING;
+                ORDERS_BY_CLIENT_ID, ORDER_DECREMENTS, TRAILING_STOPS, REJECTED_COMMANDS, ACCOUNT_PAGES, MARKET_PAGES,
+                ORDER_PAGES, ORDER_UPDATES, LIST_PAGES, PAGE_BUCKETS, CLIENT_IDS -> RecordKind.TRADING;
             case BALANCE_LEDGER, MONEY_MOVEMENTS, WITHDRAWAL_ENDS, DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS,
-                AUDIT_EVENTS -> RecordKind.MONEY;
+                AUDIT_EVENTS, EVENT_BLOCKS, TRANSFERS -> RecordKind.MONEY;
             case CANDLES, ACCOUNT_STATISTICS -> RecordKind.STATISTICS;
             case ASSETS, INSTRUMENTS, ACCOUNTS, FEES, TRADE_ID_GAPS, BALANCES, FILLED_BUCKETS, HISTORY_PROGRESS,
                 SETTLEMENT_PROGRESS -> RecordKind.STATE;
@@ -175,6 +213,8 @@ public enum Table
                 TableGroup.RECORDS;
             case CANDLES, TRADE_DAYS, ACCOUNT_STATISTICS, DEPOSITS_AND_WITHDRAWALS, WITHDRAWAL_HOLDS ->
                 TableGroup.STATISTICS;
+            case EVENT_BLOCKS, ACCOUNT_PAGES, MARKET_PAGES, ORDER_PAGES, ORDER_UPDATES, LIST_PAGES, PAGE_BUCKETS,
+                CLIENT_IDS, TRANSFERS -> TableGroup.COMPACT;
         };
     }
 

@@ -31,21 +31,46 @@ final class TradeRowBuilder
     /** The returned list is valid until the next call. */
     List<Row> map(final List<SettlementEvent> batch)
     {
+        return map(batch, true);
+    }
+
+    List<Row> map(final List<SettlementEvent> batch, final boolean hasBalances)
+    {
         rows.clear();
         balances.clear();
         for (final SettlementEvent event : batch)
         {
-            view.wrap(event.buffer(), 0);
+            view.wrap(event.buffer(), 0).requireKnownOrSkippable();
             if (TradeDecoder.TEMPLATE_ID == view.templateId() && rows.owns(view.trade().tradeId()))
             {
                 rows.begin(view.header());
                 settledTrade(event, view.trade());
             }
-            LedgerLegs.forEach(view, this::onLeg);
         }
         final List<Row> all = rows.finish();
-        balances.values().forEach((leg) -> all.add(balance(leg)));
+        if (hasBalances)
+        {
+            hold(batch);
+            release(all);
+        }
         return all;
+    }
+
+    /** Keeps the latest state of each balance that the events change. */
+    void hold(final List<SettlementEvent> batch)
+    {
+        batch.forEach((event) -> LedgerLegs.forEach(view.wrap(event.buffer(), 0), this::onLeg));
+    }
+
+    int heldCount()
+    {
+        return balances.size();
+    }
+
+    void release(final List<Row> target)
+    {
+        balances.values().forEach((leg) -> target.add(balance(leg)));
+        balances.clear();
     }
 
     private void onLeg(final LedgerLeg leg)

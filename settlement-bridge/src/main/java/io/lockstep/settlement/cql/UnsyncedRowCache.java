@@ -1,6 +1,10 @@
 package io.lockstep.settlement.cql;
 
+import io.lockstep.projection.compact.CompactRow;
+
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,6 +23,8 @@ final class UnsyncedRowCache implements RowReader
         EnumSet.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS, Table.WITHDRAWAL_HOLDS);
 
     private final Map<RowKey, Row> unsynced = new ConcurrentHashMap<>();
+    /** Rows of client_ids are read by partition, and have their event in their blob. */
+    private final Map<RowKey, Row> unsyncedIds = new ConcurrentHashMap<>();
     private final RowReader store;
 
     UnsyncedRowCache(final RowReader store)
@@ -36,12 +42,17 @@ final class UnsyncedRowCache implements RowReader
                 unsynced.put(Table.WITHDRAWAL_HOLDS == row.table() ?
                     RowKey.of(row.table(), row.get("user_id"), row.get("transfer_id")) : row.key(), row);
             }
+            else if (Table.CLIENT_IDS == row.table())
+            {
+                unsyncedIds.put(row.key(), row);
+            }
         }
     }
 
     void onSynced(final long eventSeq)
     {
         unsynced.values().removeIf((row) -> (Long)row.get("event_seq") <= eventSeq);
+        unsyncedIds.values().removeIf((row) -> CompactRow.eventSeqOf((ByteBuffer)row.get("data")) <= eventSeq);
     }
 
     @Override
@@ -60,6 +71,13 @@ final class UnsyncedRowCache implements RowReader
             {
                 others.add(key);
             }
+        }
+        if (keys.stream().anyMatch((key) -> Table.CLIENT_IDS == key.table()))
+        {
+            final Set<RowKey> partitions = Set.copyOf(keys);
+            unsyncedIds.values().stream().filter((row) -> partitions.contains(
+                RowKey.of(row.table(), Arrays.copyOf(row.values(), row.table().partitionKeyColumns()))))
+                .forEach(rows::add);
         }
         rows.addAll(store.read(others));
         return rows;

@@ -2,6 +2,7 @@ package io.lockstep.settlement.loss;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
+import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.GroupPhase;
@@ -15,9 +16,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The CQL store as a source. It has rows instead of events, so it is read only for the events that no other source
@@ -37,6 +40,9 @@ final class TableStore
     private final Set<TableGroup> incomplete = EnumSet.noneOf(TableGroup.class);
     private final List<SinkPosition> positions = new ArrayList<>();
     private long completeSeq;
+    private boolean hasBlocks;
+    /** The blocks have every event of the latest range up to this one. */
+    private long blocksSeq;
 
     TableStore(final Tables tables, final Set<TableGroup> omitted)
     {
@@ -48,6 +54,7 @@ final class TableStore
             positions.add(new SinkPosition(Long.parseUnsignedLong(row.text("chain_id")), new Checkpoint(
                 row.number("event_seq"), row.number("position"), Long.parseUnsignedLong(row.text("chain_hash")))));
             completeSeq = CqlSink.MAIN.equals(row.text("id")) ? row.number("event_seq") : completeSeq;
+            hasBlocks |= CompactLayout.PROGRESS_ID.equals(row.text("id"));
             GroupPhase.filledGroup(row.text("id"), row.text("nodes")).ifPresent(filling::add);
         });
         // The phase of a former shard is never updated, so the coverage decides.
@@ -62,10 +69,11 @@ final class TableStore
         return positions.stream().max(Comparator.comparingLong(SinkPosition::eventSeq)).orElse(SinkPosition.EMPTY);
     }
 
-    /** The event up to which the store has all the rows that the corrections need. */
+    /** The event up to which the store has all that the corrections need. Call it after {@link #events}. */
     long completeSeq()
     {
-        return incomplete.contains(TableGroup.ORDERS) || incomplete.contains(TableGroup.RECORDS) ? 0 : completeSeq;
+        return Math.max(blocksSeq,
+            incomplete.contains(TableGroup.ORDERS) || incomplete.contains(TableGroup.RECORDS) ? 0 : completeSeq);
     }
 
     /** Returns the events of a range that the store has skipped, and so has no rows of. */
@@ -84,11 +92,34 @@ final class TableStore
     /**
      * Returns the events of a range in order, as far as the corrections need them. Orders and trades are rebuilt from
      * their rows. The audit trail has all other events, byte for byte, unless an earlier release wrote the store.
+     * The blocks of the compact layout have every event, and are read first.
      *
      * @param hasAccount whether the restored cluster has an account.
      * @param unaudited is told the events that precede the audit trail, if any.
      */
     List<byte[]> events(final EventRange range, final LongPredicate hasAccount, final Consumer<EventRange> unaudited)
+    {
+        final Map<Long, byte[]> exact = hasBlocks ? BlockReader.events(tables, range) : Map.of();
+        final List<byte[]> events = new ArrayList<>();
+        for (long eventSeq = range.firstSeq(); exact.containsKey(eventSeq); eventSeq++)
+        {
+            events.add(exact.get(eventSeq));
+            blocksSeq = eventSeq;
+        }
+        final EventRange rest = new EventRange(range.firstSeq() + events.size(), range.lastSeq());
+        if (rest.firstSeq() <= rest.lastSeq())
+        {
+            events.addAll(rebuilt(rest, hasAccount, unaudited, exact));
+        }
+        return events;
+    }
+
+    /** @param exact events that blocks have. They replace what the rows tell. */
+    private List<byte[]> rebuilt(
+        final EventRange range,
+        final LongPredicate hasAccount,
+        final Consumer<EventRange> unaudited,
+        final Map<Long, byte[]> exact)
     {
         final List<byte[]> events = new ArrayList<>();
         final RowEventEncoder encoder = new RowEventEncoder(events::add);
@@ -102,7 +133,10 @@ final class TableStore
         scan("order_history", "event_seq", range, encoder::orderChanged);
         scan("settled_trades", "output_sequence", range, encoder::trade);
         final EventView view = new EventView();
-        events.sort(Comparator.comparingLong((event) -> view.wrap(new UnsafeBuffer(event), 0).header().eventSeq()));
+        final ToLongFunction<byte[]> seqOf = (event) -> view.wrap(new UnsafeBuffer(event), 0).header().eventSeq();
+        events.removeIf((event) -> exact.containsKey(seqOf.applyAsLong(event)));
+        exact.values().stream().filter((event) -> range.contains(seqOf.applyAsLong(event))).forEach(events::add);
+        events.sort(Comparator.comparingLong(seqOf));
         return events;
     }
 

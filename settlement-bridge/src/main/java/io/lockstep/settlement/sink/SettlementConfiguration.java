@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -133,17 +134,30 @@ public final class SettlementConfiguration
     private static final Setting<Long> CQL_MAX_IN_FLIGHT = KEYS.add(
         "cql.max.in.flight", Rule.number(1, 512, "requests"), "128",
         "in-flight request limit for tables other than settled_trades and balances; a higher one can delay trades");
+    private static final String MOVABLE_GROUP = "(compact|ledger|history|orders|records|statistics)";
+    private static final long COMPACT_INTERVAL_MS = 30_000;
+    private static final String INTERVAL_BY_LAYOUT = "0, or " + COMPACT_INTERVAL_MS + " in the compact layout";
+    private static final Setting<String> CQL_LAYOUT = KEYS.add(
+        "cql.layout", Rule.matching("wide or compact", Pattern.compile("wide|compact")), "wide",
+        "whether order and ledger history are rows, or blocks and pages; must be equal on all bridges of a store");
+    private static final Setting<String> CQL_TABLES_KEEP = KEYS.addOptional(
+        "cql.tables.keep", Rule.matching("ledger, orders or compact, separated by commas",
+        Pattern.compile("(ledger|orders|compact)( *, *(ledger|orders|compact))*")), "none",
+        "table groups of the other layout that are written too; must be equal on all bridges of a store");
     private static final Setting<String> CQL_TABLES_OMIT = KEYS.addOptional(
         "cql.tables.omit", Rule.matching("ledger, history or statistics, separated by commas",
         Pattern.compile("(ledger|history|statistics)( *, *(ledger|history|statistics))*")), "none",
         "table groups that are not written; must be equal on all bridges of a store");
     private static final Setting<String> CQL_TABLES_OWN = KEYS.addOptional(
-        "cql.tables.own", Rule.matching("ledger, history, orders, records or statistics, separated by commas",
-        Pattern.compile("(ledger|history|orders|records|statistics)( *, *(ledger|history|orders|records|statistics))*")
-        ), "none", "table groups that this bridge takes over from the writer of trades; it then writes no other table");
-    private static final Setting<Long> CQL_STATISTICS_INTERVAL_MS = KEYS.add(
-        "cql.statistics.interval.ms", Rule.number(0, 60_000, "ms"), "0",
-        "minimum interval between writes of account_statistics; the position main trails by as much");
+        "cql.tables.own", Rule.matching("compact, ledger, history, orders, records or statistics, separated by commas",
+        Pattern.compile(MOVABLE_GROUP + "( *, *" + MOVABLE_GROUP + ")*")), "none",
+        "table groups that this bridge takes over from the writer of trades; it then writes no other table");
+    private static final Setting<Long> CQL_STATISTICS_INTERVAL_MS = KEYS.addOptional(
+        "cql.statistics.interval.ms", Rule.number(0, 60_000, "ms"), INTERVAL_BY_LAYOUT,
+        "minimum interval between writes of candles and statistics; the position main trails by as much");
+    private static final Setting<Long> CQL_BALANCES_INTERVAL_MS = KEYS.addOptional(
+        "cql.balances.interval.ms", Rule.number(0, 60_000, "ms"), INTERVAL_BY_LAYOUT,
+        "minimum interval between writes of balances; the positions trades and main trail by as much");
     private static final Setting<Long> BATCH_MAX_EVENTS = KEYS.add(
         "batch.max.events", Rule.number(1, 10_000, "events"), "1000", "maximum events per batch of a sink");
     private static final Setting<Long> VERIFY_WAIT_MS = KEYS.add(
@@ -183,6 +197,7 @@ public final class SettlementConfiguration
             kafkaAccess = KAFKA_ACCESS.of(this.values);
             cqlAccess = CQL_ACCESS.of(this.values);
             requireOwnRanges();
+            requireFitForCompactTables();
         }
         catch (final SettingsException ex)
         {
@@ -198,6 +213,25 @@ public final class SettlementConfiguration
     public static SettlementConfiguration of(final Properties properties)
     {
         return new SettlementConfiguration(() -> KEYS.of(properties));
+    }
+
+    private void requireFitForCompactTables()
+    {
+        if (cqlOmittedGroups().contains(TableGroup.COMPACT))
+        {
+            return;
+        }
+        if (1 != cqlRanges())
+        {
+            throw new SettingsException(CQL_RANGES.name() + ": must be 1 for the tables of the compact layout");
+        }
+        final long moneySeconds = cqlRetentionSeconds(RecordKind.MONEY);
+        final long tradingSeconds = cqlRetentionSeconds(RecordKind.TRADING);
+        if (0 != moneySeconds && (0 == tradingSeconds || tradingSeconds > moneySeconds))
+        {
+            throw new SettingsException("cql.retention.money.days: must not be shorter than " +
+                "cql.retention.trading.days in the compact layout, because pages are built from the ledger's blocks");
+        }
     }
 
     private void requireOwnRanges()
@@ -460,7 +494,16 @@ public final class SettlementConfiguration
 
     public Set<TableGroup> cqlOmittedGroups()
     {
-        return TableGroup.parse(values.get(CQL_TABLES_OMIT));
+        final Set<TableGroup> groups =
+            isCqlLayoutCompact() ? EnumSet.of(TableGroup.LEDGER, TableGroup.ORDERS) : EnumSet.of(TableGroup.COMPACT);
+        groups.removeAll(TableGroup.parse(values.get(CQL_TABLES_KEEP)));
+        groups.addAll(TableGroup.parse(values.get(CQL_TABLES_OMIT)));
+        return groups;
+    }
+
+    public boolean isCqlLayoutCompact()
+    {
+        return "compact".equals(values.get(CQL_LAYOUT));
     }
 
     /** Returns the only groups that this bridge writes, or none if it is a candidate for all tables. */
@@ -469,10 +512,21 @@ public final class SettlementConfiguration
         return TableGroup.parse(values.get(CQL_TABLES_OWN));
     }
 
-    /** Returns how long changed rows of account_statistics may stay in memory. */
+    /** Returns how long changed candles and statistics may stay in memory. */
     public long cqlStatisticsIntervalMs()
     {
-        return values.get(CQL_STATISTICS_INTERVAL_MS);
+        return intervalMs(CQL_STATISTICS_INTERVAL_MS);
+    }
+
+    /** Returns how long changed balances may stay in memory. With 0 they are written with the trades. */
+    public long cqlBalancesIntervalMs()
+    {
+        return intervalMs(CQL_BALANCES_INTERVAL_MS);
+    }
+
+    private long intervalMs(final Setting<Long> setting)
+    {
+        return Objects.requireNonNullElse(values.get(setting), isCqlLayoutCompact() ? COMPACT_INTERVAL_MS : 0);
     }
 
     /** Returns the store's commit log sync period: how long an acknowledged write may wait for its fsync. */

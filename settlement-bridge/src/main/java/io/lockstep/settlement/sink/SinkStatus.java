@@ -45,6 +45,7 @@ public final class SinkStatus
     private volatile SinkPosition synced;
     private volatile long haltedEventSeq;
     private volatile long eventTimeMs;
+    private volatile long takenEventSeq;
     private volatile long tradesEventSeq = NO_TRADES;
     private volatile List<Group> groups = List.of();
     private final Histogram eventAges = new Histogram();
@@ -148,6 +149,17 @@ public final class SinkStatus
             }
         }
         return failed;
+    }
+
+    /** Sets the last event whose rows are all stored, or held back on purpose. */
+    public void taken(final long eventSeq)
+    {
+        takenEventSeq = eventSeq;
+    }
+
+    public long takenEventSeq()
+    {
+        return takenEventSeq;
     }
 
     /** Sets the last event whose trade and balances are stored. */

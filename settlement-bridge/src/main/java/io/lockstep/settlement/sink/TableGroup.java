@@ -19,7 +19,9 @@ public enum TableGroup
     /** Orders and fills with their indexes: the wide part of {@code history}. */
     ORDERS,
     /** Candles, statistics and the states of deposits and withdrawals. */
-    STATISTICS;
+    STATISTICS,
+    /** The blocks and pages that replace {@link #ORDERS} and {@link #LEDGER} in the compact layout. */
+    COMPACT;
 
     private static final String HISTORY = "history";
 

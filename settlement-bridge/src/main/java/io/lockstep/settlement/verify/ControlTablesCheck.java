@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSink;
@@ -37,6 +38,7 @@ final class ControlTablesCheck
     private final Map<String, Check> unlessLater = new HashMap<>();
     private final Set<TableGroup> filling = EnumSet.noneOf(TableGroup.class);
     private long newestSeq;
+    private long pagesSeq;
 
     ControlTablesCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
     {
@@ -88,6 +90,7 @@ final class ControlTablesCheck
     private void progress(final ControlRow row)
     {
         final long eventSeq = row.eventSeq(CqlSink.MAIN.equals(row.id) ? stream.size() : 0);
+        pagesSeq = CompactLayout.PROGRESS_ID.equals(row.id) ? eventSeq : pagesSeq;
         GroupPhase.filledGroup(row.id, row.fields.text("nodes")).ifPresent(filling::add);
         row.expect("chain_id", Long.toUnsignedString(stream.chainId()));
         row.require("nodes", null != row.fields.get("nodes"), "a text");
@@ -135,7 +138,9 @@ final class ControlTablesCheck
         return switch (table)
         {
             case COVERAGE -> awaitsFirstWrite ? List.of() : List.of(CqlSink.MAIN, CoverageTracker.SUMS);
-            case PROGRESS, "schema_version" -> List.of(CqlSink.MAIN);
+            case PROGRESS -> scope.isOmitted(TableGroup.COMPACT) || filling.contains(TableGroup.COMPACT) ?
+                List.of(CqlSink.MAIN) : List.of(CqlSink.MAIN, CompactLayout.PROGRESS_ID);
+            case "schema_version" -> List.of(CqlSink.MAIN);
             default -> List.of();
         };
     }
@@ -164,6 +169,13 @@ final class ControlTablesCheck
             checks.get("settlement_writer").failMissing(() -> "row id=" + CqlSink.MAIN);
         }
         return List.copyOf(checks.values());
+    }
+
+    /** Returns the last event of the range that the compact layout must have. */
+    long compactSeq()
+    {
+        return scope.isWhole(CoverageTracker.COMPACT) || !filling.contains(TableGroup.COMPACT) ?
+            stream.size() : Math.min(stream.size(), pagesSeq);
     }
 
     long newestSeq()

@@ -51,10 +51,11 @@ final class ExpectedMovements
             }
             case WITHDRAWAL_SETTLE -> endHold(change, transfer, DONE);
             case WITHDRAWAL_RELEASE -> endHold(change, transfer, "RELEASED");
-            default ->
-            {
-                // Transfers and adjustments appear only in balance_ledger.
-            }
+            default -> tables.row(Table.TRANSFERS, transfer.accountId, tables.month(), tables.eventSeq())
+                .set("asset_id", change.assetId()).set("event_type", MoneyMovementModel.word(change.reason()))
+                .set("transfer_id", transfer.transferId).set("amount", change.availableDelta())
+                .set("counterparty_user_id", change.counterpartyAccountId())
+                .set("note", change.note().isEmpty() ? null : change.note()).set("created_at", tables.timeMs());
         }
     }
 

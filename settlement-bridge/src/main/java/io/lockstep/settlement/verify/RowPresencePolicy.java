@@ -47,6 +47,7 @@ final class RowPresencePolicy
     RowPresencePolicy()
     {
         clockMs = System::currentTimeMillis;
+        omittedGroups.add(TableGroup.COMPACT);
     }
 
     RowPresencePolicy(final SettlementConfiguration configuration, final LongSupplier clockMs)
@@ -73,6 +74,11 @@ final class RowPresencePolicy
         coverages.put(id, UNKNOWN);
     }
 
+    boolean isWhole(final String id)
+    {
+        return coverage(id).sinceSeq <= 1;
+    }
+
     boolean isOmitted(final TableGroup group)
     {
         return omittedGroups.contains(group);
@@ -89,7 +95,7 @@ final class RowPresencePolicy
         return 0 != retentionMs.getOrDefault(table.kind(), 0L);
     }
 
-    private boolean mayHaveExpired(final Table table, final long writtenMs)
+    boolean mayHaveExpired(final Table table, final long writtenMs)
     {
         return expires(table) && writtenMs + retentionMs.get(table.kind()) - RETENTION_MARGIN_MS < clockMs.getAsLong();
     }
@@ -118,6 +124,7 @@ final class RowPresencePolicy
                 row.firstSeq() >= coverages.getOrDefault(CoverageTracker.ORDERS, COMPLETE).sinceSeq;
             case BALANCE_LEDGER ->
                 row.firstSeq() >= coverages.getOrDefault(CoverageTracker.LEDGER, COMPLETE).sinceSeq;
+            case TRANSFERS -> row.firstSeq() >= coverage(CoverageTracker.COMPACT).sinceSeq;
             default -> true;
         };
     }

@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.PagedRowReader;
@@ -16,6 +17,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Scans whole CQL tables. A page that fails is retried with a smaller page size. Single-threaded. */
 public final class StoreReader implements AutoCloseable
@@ -39,7 +42,9 @@ public final class StoreReader implements AutoCloseable
     public StoreReader(final SettlementConfiguration configuration, final CqlSession session)
     {
         keyspace = configuration.cqlKeyspace();
-        retrier = new ReadRetrier(configuration.verifyWaitMs());
+        // The position that verify awaits trails by the time for which the bridge holds rows back.
+        retrier = new ReadRetrier(configuration.verifyWaitMs() +
+            Math.max(configuration.cqlBalancesIntervalMs(), configuration.cqlStatisticsIntervalMs()));
         this.session = session;
     }
 
@@ -56,17 +61,38 @@ public final class StoreReader implements AutoCloseable
 
     public void read(final StoreCheck check)
     {
-        check.read(this::scan);
+        check.read(new StoreCheck.RowSource()
+        {
+            @Override
+            public boolean scan(final String table, final Consumer<Fields> target)
+            {
+                return StoreReader.this.scan(table, target);
+            }
+
+            @Override
+            public void read(final CompactKey prefix, final Consumer<Fields> target)
+            {
+                select(prefix.table().cqlName(), IntStream.range(0, prefix.values().length)
+                    .mapToObj((i) -> prefix.table().keyColumns().get(i) + " = " + prefix.values()[i])
+                    .collect(Collectors.joining(" AND ", " WHERE ", "")), target);
+            }
+        });
+    }
+
+    /** Returns false if the table does not exist. */
+    public boolean scan(final String table, final Consumer<Fields> target)
+    {
+        return select(table, "", target);
     }
 
     /** Only a null paging state marks the end: ScyllaDB may send empty pages before it. */
-    public boolean scan(final String table, final Consumer<Fields> target)
+    private boolean select(final String table, final String where, final Consumer<Fields> target)
     {
         ByteBuffer pagingState = null;
         do
         {
             final ByteBuffer from = pagingState;
-            final AsyncResultSet page = retrier.call("read table " + table, () -> page(table, from));
+            final AsyncResultSet page = retrier.call("read table " + table, () -> page(table + where, from));
             if (null == page)
             {
                 return false;
@@ -82,12 +108,12 @@ public final class StoreReader implements AutoCloseable
     }
 
     /** Returns null if the table or its keyspace does not exist. */
-    private AsyncResultSet page(final String table, final ByteBuffer pagingState)
+    private AsyncResultSet page(final String selection, final ByteBuffer pagingState)
     {
         try
         {
             final AsyncResultSet page = PagedRowReader.await(session.executeAsync(
-                SimpleStatement.newInstance("SELECT * FROM " + keyspace + "." + table).setPagingState(pagingState)
+                SimpleStatement.newInstance("SELECT * FROM " + keyspace + "." + selection).setPagingState(pagingState)
                 .setPageSize(pageSize).setTimeout(TIMEOUT).setIdempotent(true)));
             pageSize = Math.min(PAGE_SIZE, pageSize + MIN_PAGE_SIZE);
             return page;

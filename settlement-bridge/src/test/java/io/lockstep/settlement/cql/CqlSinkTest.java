@@ -11,6 +11,7 @@ import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.ListedEvents;
 import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.cql.NodeWatcher.Nodes;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -191,7 +192,7 @@ class CqlSinkTest
             assertTrue(history.isThere());
             final Executable query = () -> history.trades(
                 1001, HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1), new Dropped(events.get(0).chainId(), 1, 0));
-            for (final Table table : Table.values())
+            for (final Table table : Table.inSchemaOf(lean))
             {
                 final boolean isEmpty = null == PagedRowReader.one(session, SimpleStatement.newInstance(
                     "SELECT * FROM " + lean.cqlKeyspace() + "." + table.cqlName() + " LIMIT 1"));

@@ -3,6 +3,7 @@ package io.lockstep.settlement.cql;
 import io.lockstep.settings.testing.ManualTable;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.TestConfiguration;
+import io.lockstep.settlement.sink.TableGroup;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -85,7 +86,7 @@ class PartitionSizesTest
             "| table | a partition has | rows, at most | MB |\n|---|---|---|---|\n");
         for (final Table table : Table.values())
         {
-            if (!SMALL.contains(table))
+            if (!SMALL.contains(table) && TableGroup.COMPACT != table.group())
             {
                 final Partition partition = largest(table);
                 final long[] size = sizes.get(table);
@@ -101,7 +102,7 @@ class PartitionSizesTest
     @Test
     void shouldListEveryTableWithItsKey() throws IOException
     {
-        final List<String> statements = CqlSchema.statements(TestConfiguration.with());
+        final List<String> statements = CqlSchema.statements(TestConfiguration.with("cql.layout", "compact"));
         ManualTable.assertShows(PAGE, "tables", List.of("table", "primary key", "group", "compaction"),
             Stream.of(Table.values()).sorted(Comparator.comparing(Table::group))
             .map((table) -> row(table, statements)));

@@ -1,18 +1,30 @@
 package io.lockstep.settlement.cql;
 
+import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.event.EventView;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.store.CqlHistoryStore;
+import io.lockstep.projection.compact.CompactBuilder;
+import io.lockstep.projection.compact.CompactKey;
+import io.lockstep.projection.compact.CompactLayout;
+import io.lockstep.projection.compact.CompactRow;
+import io.lockstep.projection.compact.CompactTable;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.service.OracleStream;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.ListedEvents;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkCommands;
 import io.lockstep.settlement.sink.SinkCommands.Command;
+import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkRunner;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.settlement.sink.SinkStatus.State;
+import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.Check;
 import io.lockstep.settlement.verify.EventModel;
@@ -28,18 +40,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs the CQL sink as a bridge does. Creating a keyspace takes seconds, so each test has several acts. */
@@ -48,6 +68,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ProjectionsTest
 {
     private static final int EVENTS = 2_000;
+    private static final String[] COMPACT = {"cql.layout", "compact"};
+    private static final long SEED = Long.getLong("lockstep.seed", 1);
+    private static final int ROUNDS = Integer.getInteger("lockstep.queries", 20);
     private static SecuredStore store;
 
     @TempDir
@@ -168,7 +191,12 @@ class ProjectionsTest
             number("SELECT count(*) FROM KS." + table.cqlName()), table.cqlName());
     }
 
-    private void assertVerified(final int lastSeq)
+    private void assertVerified(final int lastSeq, final String... settings)
+    {
+        assertEquals(List.of(), findings(lastSeq, settings));
+    }
+
+    private List<String> findings(final int lastSeq, final String... settings)
     {
         final StreamCheck stream = new StreamCheck("stream");
         final EventModel model = new EventModel();
@@ -177,11 +205,12 @@ class ProjectionsTest
             stream.onEvent(event.buffer(), 0, event.bytes().length, event.position());
             model.onEvent(event.buffer(), 0);
         }
-        try (StoreReader reader = new StoreReader(store.direct(SecuredStore.BRIDGE, keyspace)))
+        final SettlementConfiguration configuration = store.direct(SecuredStore.BRIDGE, keyspace, settings);
+        try (StoreReader reader = new StoreReader(configuration))
         {
-            final StoreCheck check = new StoreCheck(stream, model);
+            final StoreCheck check = new StoreCheck(stream, model, configuration);
             reader.read(check);
-            assertEquals(List.of(), check.finish().stream().filter((one) -> !one.isOk()).map(Check::line).toList());
+            return check.finish().stream().filter((one) -> !one.isOk()).map(Check::line).toList();
         }
     }
 
@@ -423,5 +452,257 @@ class ProjectionsTest
             assertFalse(Files.exists(bridge.folder.resolve("cql.skip")));
             assertEquals(State.RUNNING, bridge.status().state());
         }
+    }
+
+    private HistoryAnswers answers(final int lastSeq, final int rounds)
+    {
+        System.out.println("history queries with -Dlockstep.seed=" + SEED);
+        try (CqlHistoryStore history = CqlHistoryStoreTest.open(store.direct(SecuredStore.GATEWAY, keyspace)))
+        {
+            return new HistoryAnswers(history, events.subList(0, lastSeq), SEED, rounds);
+        }
+    }
+
+    /** The events are the real core's. The writer restarts twice, and its statements pass the ScyllaDB proxy. */
+    @Test
+    @Tag("slow")
+    void shouldAnswerAlikeFromBothLayouts() throws Exception
+    {
+        events = HistoryAnswers.spread(OracleStream.of(SEED, 5_000, FeatureLevel.LATEST, false).events(), SEED);
+        use("both_wide");
+        try (CqlSink sink = new CqlSink(store.direct(SecuredStore.BRIDGE, keyspace), new SinkStatus(), "a"))
+        {
+            sink.open();
+            sink.write(events);
+        }
+        final HistoryAnswers wide;
+        try (CqlHistoryStore history = CqlHistoryStoreTest.open(store.direct(SecuredStore.GATEWAY, keyspace)))
+        {
+            System.out.println("history queries with -Dlockstep.seed=" + SEED);
+            wide = new HistoryAnswers(history, events, SEED, ROUNDS).withAllOrders();
+        }
+
+        use("both_compact");
+        events = HistoryAnswers.ofBusyAccounts(events);
+        final Random random = new Random(SEED);
+        final String[] expiring =
+            {"cql.layout", "compact", "cql.retention.trading.days", "3000", "cql.retention.money.days", "3500"};
+        for (int third = 1; third <= 3; third++)
+        {
+            try (ScyllaProxy proxy = store.proxy(new ScyllaDialect(ScyllaDialect.Release.V2026_2));
+                CqlSink sink = new CqlSink(
+                store.through(proxy, SecuredStore.BRIDGE, keyspace, expiring), new SinkStatus(), "a"))
+            {
+                for (int from = (int)sink.open().eventSeq(); from < events.size() * third / 3;)
+                {
+                    final int until = Math.min(events.size(), from + 1 + random.nextInt(400));
+                    sink.write(events.subList(from, until));
+                    from = until;
+                }
+            }
+        }
+        assertEquals(0, number("SELECT count(*) FROM KS.orders") + number("SELECT count(*) FROM KS.balance_ledger"));
+        for (final CompactTable table : CompactTable.values())
+        {
+            final int days = PagedRowReader.one(store.admin(), SimpleStatement.newInstance(
+                "SELECT TTL(data) FROM " + keyspace + '.' + table.cqlName() + " LIMIT 1")).getInt(0) / 86_400;
+            final long ageDays = Duration.between(RowBatch.timeOfLast(events), Instant.now()).toDays();
+            assertEquals(CompactTable.EVENT_BLOCKS == table ? 3_500 : 3_000, days + ageDays, 2, table.cqlName());
+        }
+        try (CqlHistoryStore history = CqlHistoryStoreTest.open(store.direct(SecuredStore.GATEWAY, keyspace)))
+        {
+            new HistoryAnswers(history, events, SEED, ROUNDS).withAllOrders().assertSameAs(wide, SEED);
+        }
+        // The proxy is slow, so it gets only the first queries.
+        try (ScyllaProxy proxy = store.proxy(new ScyllaDialect(ScyllaDialect.Release.V2026_2));
+            CqlHistoryStore history = CqlHistoryStoreTest.open(store.through(proxy, SecuredStore.GATEWAY, keyspace)))
+        {
+            new HistoryAnswers(history, events, SEED, 1).assertPartOf(wide, SEED);
+        }
+    }
+
+    private static List<SettlementEvent> spreadTraffic()
+    {
+        return HistoryAnswers.spread(
+            EventStreamFixture.random(SEED, 4_000).events().stream().map(SettlementEvent::bytes).toList(), SEED);
+    }
+
+    private static void failIf(final boolean isDue)
+    {
+        if (isDue)
+        {
+            throw new IllegalStateException("stopped at a fail point");
+        }
+    }
+
+    private static void awaitFill(final Bridge bridge)
+    {
+        until(() -> bridge.status().groups().stream().noneMatch(SinkStatus.Group::isFilling));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldChangeTheLayoutEitherWayWhileItTrades() throws Exception
+    {
+        events = spreadTraffic();
+        use("changed_layout");
+        try (Bridge bridge = new Bridge("a", 0))
+        {
+            bridge.settle(1_000);
+        }
+        assertEquals(List.of(0L, -1L, -1L), List.of(
+            number("SELECT count(*) FROM system_schema.tables WHERE keyspace_name = 'KS' AND " +
+            "table_name = 'event_blocks'"), progress("compact phase"),
+            number("SELECT event_seq FROM KS.history_progress WHERE id = 'compact'")));
+        final HistoryAnswers before = answers(1_000, 1);
+
+        final String[] both = {"cql.layout", "compact", "cql.tables.keep", "orders,ledger"};
+        failPoints = (point) ->
+            failIf(Thread.currentThread().getName().endsWith("compact") && progress("pages") >= 200);
+        try (Bridge bridge = new Bridge("a", 1_000, both))
+        {
+            bridge.settle(1_000);
+            until(() -> progress("pages") >= 200);
+            answers(1_000, 1).assertPartOf(before, SEED);
+            bridge.settle(1_500);
+            assertVerified(1_500, both);
+        }
+        failPoints = (point) -> {};
+        try (Bridge bridge = new Bridge("a", 1_500, both))
+        {
+            bridge.receive(2_000);
+            awaitFill(bridge);
+            bridge.settle(2_200);
+        }
+        assertVerified(2_200, both);
+        try (Bridge bridge = new Bridge("a", 2_200, COMPACT))
+        {
+            bridge.settle(3_000);
+        }
+        assertRows(Table.ORDER_HISTORY, 2_200);
+        assertVerified(3_000, COMPACT);
+        final HistoryAnswers compact = answers(3_000, ROUNDS / 4);
+
+        try (Bridge bridge = new Bridge("a", 3_000))
+        {
+            awaitFill(bridge);
+            bridge.settle(3_000);
+            assertEquals(3_000, progress("pages"));
+            store.run("DELETE FROM " + keyspace + ".settlement_progress WHERE id = 'pages'");
+            compact.assertPartOf(answers(3_000, ROUNDS / 4), SEED);
+            bridge.settle(4_000);
+        }
+        assertVerified(4_000);
+        assertEquals(3_000 / CompactLayout.BLOCK_EVENTS + 1, number("SELECT count(*) FROM KS.event_blocks"));
+
+        // A rebuild by release 0.7.0 drops the positions, and leaves the blocks.
+        store.run("TRUNCATE " + keyspace + ".settlement_progress");
+        store.run("TRUNCATE " + keyspace + ".history_progress");
+        try (CqlSink sink = new CqlSink(store.direct(SecuredStore.BRIDGE, keyspace, COMPACT), new SinkStatus(), "a"))
+        {
+            assertTrue(assertThrows(SinkHaltedException.class, sink::open).getMessage().contains("before a rebuild"));
+        }
+    }
+
+    private List<CompactRow> compactRows(final List<SettlementEvent> some)
+    {
+        final CompactBuilder builder = new CompactBuilder((prefixes) -> List.of());
+        some.forEach((event) -> builder.add(event.bytes()));
+        return builder.take();
+    }
+
+    private void lose(final CompactRow row)
+    {
+        store.run("DELETE FROM " + keyspace + '.' + row.key().table().cqlName() + where(row.key()));
+    }
+
+    private static String where(final CompactKey key)
+    {
+        return " WHERE " + key.toString().replaceFirst(".* row ", "").replace(" ", " AND ");
+    }
+
+    private void put(final CompactKey key, final byte[] data)
+    {
+        store.run("UPDATE " + keyspace + '.' + key.table().cqlName() + " SET data = 0x" +
+            HexFormat.of().formatHex(data) + where(key));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldCompletePagesAfterAKillAndFindDamagedOnes() throws Exception
+    {
+        events = spreadTraffic();
+        use("killed_compact");
+        final SettlementConfiguration configuration = store.direct(SecuredStore.BRIDGE, keyspace, COMPACT);
+        int lastSeq = 0;
+        for (final boolean areBlocksFirst : new boolean[]{true, false})
+        {
+            lastSeq += 1_000;
+            try (Bridge bridge = new Bridge("a", 0, COMPACT))
+            {
+                bridge.settle(lastSeq);
+            }
+            // The next batch dies with only its blocks stored, or only its pages.
+            try (CqlSession session = CqlSessions.open(configuration))
+            {
+                final List<SettlementEvent> batch = events.subList(lastSeq, lastSeq + 500);
+                final List<Row> rows = Projection.of(TableGroup.COMPACT, configuration, KeyRange.ALL,
+                    new CqlRowReader(session, keyspace), (eventSeq) -> false, false).map(batch, Instant.MIN);
+                rows.removeIf((row) -> areBlocksFirst != (Table.EVENT_BLOCKS == row.table()));
+                new RowStatementBinder(session, configuration)
+                    .send(rows, Instant.now(), Instant.now(), session::execute);
+            }
+        }
+        final AtomicInteger hits = new AtomicInteger();
+        failPoints = (point) -> failIf(CqlSink.FailPoint.ROWS_DURABLE == point && hits.incrementAndGet() > 3);
+        try (Bridge bridge = new Bridge("a", 0, COMPACT))
+        {
+            bridge.receive(3_000);
+            until(() -> hits.get() > 3 && 3_000 == progress("settled_trades"));
+            assertTrue(progress("trades") < 3_000, "it would vouch for balances that are held back");
+        }
+        failPoints = (point) -> {};
+        try (Bridge bridge = new Bridge("a", 0, COMPACT))
+        {
+            bridge.settle(4_000);
+            assertEquals(4_000, bridge.status().takenEventSeq());
+            bridge.order("cql", Command.RESET, "777");
+            until(() -> Files.notExists(bridge.folder.resolve("cql.reset")));
+        }
+        assertVerified(4_000, COMPACT);
+        assertFindsDamage(compactRows(events.subList(0, 4_000)));
+    }
+
+    private void assertFindsDamage(final List<CompactRow> rows)
+    {
+        final Function<CompactTable, List<CompactRow>> of =
+            (table) -> rows.stream().filter((row) -> table == row.key().table()).toList();
+        final CompactRow damaged = of.apply(CompactTable.ORDER_PAGES).get(0);
+        final byte[] data = damaged.data().clone();
+        data[data.length / 2]++;
+        put(damaged.key(), data);
+        final CompactRow missing = of.apply(CompactTable.ACCOUNT_PAGES).get(0);
+        lose(missing);
+        // Without some events, a page begins at another trade, and has a sound checksum.
+        final Set<CompactKey> keys = rows.stream().map(CompactRow::key).collect(Collectors.toSet());
+        final CompactRow surplus =
+            compactRows(events.stream().filter((event) -> 0 != event.eventSeq() % 3).toList()).stream()
+            .filter((row) -> CompactTable.MARKET_PAGES == row.key().table() && !keys.contains(row.key()))
+            .findFirst().orElseThrow();
+        put(surplus.key(), surplus.data());
+
+        assertEquals(
+            List.of(missing.key() + " is missing", surplus.key() + " matches no event",
+            damaged.key() + " fails its checksum"),
+            findings(4_000, COMPACT).stream().map((line) -> line.replaceFirst(".*: ", "")).toList());
+        try (CqlHistoryStore history = CqlHistoryStoreTest.open(store.direct(SecuredStore.GATEWAY, keyspace)))
+        {
+            assertTrue(history.isThere());
+            final long orderId = damaged.key().values()[0] * 64 + 1;
+            assertEquals(503, assertThrows(
+                ApiException.class, () -> history.closedOrder(orderId, events.get(0).chainId())).httpStatus());
+        }
+        lose(of.apply(CompactTable.EVENT_BLOCKS).get(2));
+        assertTrue(findings(4_000, COMPACT).get(0).endsWith("event 256, as the nodes recorded it, is missing"));
     }
 }

@@ -55,7 +55,7 @@ class RowMapperTest
     @Test
     void shouldNameTheColumnsOfTheSchemaInItsOrder()
     {
-        final List<String> statements = CqlSchema.statements(TestConfiguration.with());
+        final List<String> statements = CqlSchema.statements(TestConfiguration.with("cql.layout", "compact"));
         for (final Table table : Table.values())
         {
             final String definition = statements.stream()

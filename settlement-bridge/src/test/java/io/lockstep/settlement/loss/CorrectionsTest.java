@@ -2,6 +2,7 @@ package io.lockstep.settlement.loss;
 
 import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.client.ExchangeCommands;
+import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.sbe.common.ApiKeyAction;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
@@ -94,6 +95,30 @@ class CorrectionsTest
             assertCorrected(restore);
             assertEquals(
                 new HistoryOutcome(restore.lost).settings, new HistoryOutcome(restore.restoredEvents()).settings);
+        }
+    }
+
+    @Test
+    void shouldNeedNoSourceButTheBlocksOfACompactStore() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final LossRecord record = restore.record(restore.sharedSeq, restore.compactTables(-1)).get(0);
+
+            assertEquals(List.of(), restore.apply(record));
+            assertCorrected(restore);
+            assertEquals(
+                new HistoryOutcome(restore.lost).settings, new HistoryOutcome(restore.restoredEvents()).settings);
+        }
+    }
+
+    @Test
+    void shouldStayClosedWhenABlockOfLostEventsIsDamaged() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            assertMustReconcile(restore,
+                restore.record(restore.sharedSeq, restore.compactTables(CompactLayout.blockOf(restore.lost.size()))));
         }
     }
 

@@ -4,6 +4,8 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.DirectClients;
 import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.event.EventView;
+import io.lockstep.projection.compact.CompactBuilder;
+import io.lockstep.projection.compact.CompactTable;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
@@ -13,18 +15,22 @@ import io.lockstep.service.SteppedExchange;
 import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.export.RecordedEvent;
 import io.lockstep.settlement.sink.SinkPosition;
+import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.settlement.verify.Fields;
 import io.lockstep.settlement.verify.MemoryTables;
 import io.lockstep.tools.Reply;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -202,6 +208,29 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
     TableStore tables(final int lastSeq)
     {
         return new TableStore(new MemoryTables(lost.subList(0, lastSeq))::scan, Set.of());
+    }
+
+    /** A store in the compact layout. One block fails its checksum, unless its number is negative. */
+    TableStore compactTables(final long damagedBlock)
+    {
+        final MemoryTables tables = new MemoryTables(lost);
+        final CompactBuilder builder = new CompactBuilder((prefixes) -> List.of());
+        lost.forEach((event) -> builder.add(event.bytes()));
+        final List<Fields> blocks = builder.take().stream()
+            .filter((row) -> CompactTable.EVENT_BLOCKS == row.key().table())
+            .<Fields>map((row) -> Map.<String, Object>of("block", row.key().last(), "data", ByteBuffer.wrap(
+            row.data(), 0, row.data().length - (damagedBlock == row.key().last() ? 1 : 0)))::get).toList();
+        return new TableStore((table, target) ->
+        {
+            switch (table)
+            {
+                case "event_blocks" -> blocks.forEach(target);
+                case "settlement_progress" -> tables.scan(table, (main) -> List.of("main", "pages")
+                    .forEach((id) -> target.accept((column) -> "id".equals(column) ? id : main.get(column))));
+                case "order_history", "balance_ledger" -> List.<Fields>of().forEach(target);
+                default -> tables.scan(table, target);
+            }
+        }, Set.of(TableGroup.ORDERS, TableGroup.LEDGER));
     }
 
     /** The same, as a release without the audit trail has filled it. */

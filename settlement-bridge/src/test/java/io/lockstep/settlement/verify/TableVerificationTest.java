@@ -61,7 +61,8 @@ class TableVerificationTest
 
     private static Stream<Table> eventTables()
     {
-        return Stream.of(Table.values()).filter((table) -> !ControlTablesCheck.TABLES.contains(table.cqlName()));
+        return Table.inSchemaOf(TestConfiguration.with()).stream()
+            .filter((table) -> !ControlTablesCheck.TABLES.contains(table.cqlName()));
     }
 
     @Test
