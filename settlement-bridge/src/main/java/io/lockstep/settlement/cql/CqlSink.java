@@ -722,6 +722,7 @@ public final class CqlSink implements EventSink
             tables = null;
         }
         main = null;
+        status.taken(0);
     }
 
     private void requireSteadyWriter(final MainWriter writer)
@@ -738,7 +739,6 @@ public final class CqlSink implements EventSink
     {
         closeWriter();
         status.groups(List.of());
-        status.taken(0);
         if (null != session)
         {
             try

@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.StoreUnfitException;
+import io.lockstep.settlement.sink.TableGroup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,6 +127,15 @@ public final class KeyspaceProvisioner
         {
             throw new SinkHaltedException("keyspace " + keyspace + " has the tables " + namesakes + ", which no " +
                 "bridge has created: set another cql.keyspace");
+        }
+        for (final Table table : Table.inSchemaOf(configuration))
+        {
+            final Set<String> present = columns.get(table.cqlName());
+            if (TableGroup.COMPACT == table.group() && null != present && !present.containsAll(table.columns()))
+            {
+                throw new SinkHaltedException("keyspace " + keyspace + " has a table " + table.cqlName() +
+                    ", which no bridge has created: move it, or keep cql.layout=wide");
+            }
         }
     }
 

@@ -137,6 +137,10 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             }
             final boolean isToFill =
                 toFill.contains(group) || null != trades && !isOmitted && isOfNewLayout(own, progress, main);
+            if (isToFill && TableGroup.COMPACT == group)
+            {
+                requireSomeHistoryWritten(main);
+            }
             if (null != trades && 0 != main.chainId() && (isOmitted || isToFill))
             {
                 // An omitted table may be emptied, so none of its earlier positions counts.
@@ -170,15 +174,35 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
 
     /**
      * Returns whether a change of layout has switched the group on, so that it must be filled unasked. Pages are of no
-     * use unless they are complete. The wide tables are, so they begin at "main" if the first event is gone.
+     * use unless they are complete. The wide tables are, so without pages they begin at "main" if event 1 is gone.
      */
     private boolean isOfNewLayout(final GroupProgress own, final StoreProgress progress, final SinkPosition main)
         throws InterruptedException
     {
         final boolean isWideAfterCompact = Set.of(TableGroup.ORDERS, TableGroup.LEDGER).contains(own.group()) &&
             !progress.coverage(CoverageTracker.COMPACT).isEmpty() && null != store.feed();
-        return !own.phase().isFilling() && own.wasOmitted(progress, main.eventSeq()) &&
-            (TableGroup.COMPACT == own.group() || isWideAfterCompact && fills.hasFirstEvent(main.chainId()));
+        if (own.phase().isFilling() || !own.wasOmitted(progress, main.eventSeq()))
+        {
+            return false;
+        }
+        return TableGroup.COMPACT == own.group() ||
+            isWideAfterCompact && (isWritten(TableGroup.COMPACT) || fills.hasFirstEvent(main.chainId()));
+    }
+
+    /** If the pages could not be filled and the wide tables stopped, neither layout would have the new events. */
+    private void requireSomeHistoryWritten(final SinkPosition main) throws InterruptedException
+    {
+        if (0 != main.eventSeq() && null != store.feed() && !isWritten(TableGroup.ORDERS) &&
+            !fills.hasFirstEvent(main.chainId()))
+        {
+            throw new SinkHaltedException("the compact layout is filled from event 1, which is not available: " +
+                "set cql.tables.keep=orders,ledger and restart the bridge, or resume once the nodes have it");
+        }
+    }
+
+    private boolean isWritten(final TableGroup group)
+    {
+        return !store.configuration().cqlOmittedGroups().contains(group);
     }
 
     /** The coverage of an omitted group does not advance beyond the current event. */

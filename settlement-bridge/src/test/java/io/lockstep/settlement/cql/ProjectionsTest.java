@@ -20,6 +20,7 @@ import io.lockstep.service.OracleStream;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.ListedEvents;
 import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkCommands;
 import io.lockstep.settlement.sink.SinkCommands.Command;
@@ -633,6 +634,12 @@ class ProjectionsTest
             "table_name = 'event_blocks'"), progress("compact phase"),
             number("SELECT event_seq FROM KS.history_progress WHERE id = 'compact'")));
         final HistoryAnswers before = answers(1_000, 1);
+        store.run("CREATE TABLE " + keyspace + ".transfers (id int PRIMARY KEY)");
+        assertCompactHalts("has a table transfers");
+        store.run("DROP TABLE " + keyspace + ".transfers");
+        deletedSeq = 500;
+        assertCompactHalts("event 1, which is not available");
+        deletedSeq = 0;
 
         final String[] both = {"cql.layout", "compact", "cql.tables.keep", "orders,ledger"};
         failPoints = (point) ->
@@ -676,9 +683,16 @@ class ProjectionsTest
         // A rebuild by release 0.7.0 drops the positions, and leaves the blocks.
         store.run("TRUNCATE " + keyspace + ".settlement_progress");
         store.run("TRUNCATE " + keyspace + ".history_progress");
-        try (CqlSink sink = new CqlSink(store.direct(SecuredStore.BRIDGE, keyspace, COMPACT), new SinkStatus(), "a"))
+        assertCompactHalts("before a rebuild");
+    }
+
+    private void assertCompactHalts(final String reason) throws Exception
+    {
+        try (EventJournal journal = EventJournal.open(Files.createTempDirectory(directory, "journal"));
+            CqlSink sink = new CqlSink(store.direct(SecuredStore.BRIDGE, keyspace, COMPACT), new SinkStatus(), "a"))
         {
-            assertTrue(assertThrows(SinkHaltedException.class, sink::open).getMessage().contains("before a rebuild"));
+            sink.rereadFrom(new EventFeed(journal, new Nodes(), (damage) -> {}));
+            assertTrue(assertThrows(SinkHaltedException.class, sink::open).getMessage().contains(reason), reason);
         }
     }
 
@@ -743,7 +757,6 @@ class ProjectionsTest
         try (Bridge bridge = new Bridge("a", 0, COMPACT))
         {
             bridge.settle(4_000);
-            assertEquals(4_000, bridge.status().takenEventSeq());
             bridge.order("cql", Command.RESET, "777");
             until(() -> Files.notExists(bridge.folder.resolve("cql.reset")));
         }

@@ -100,7 +100,7 @@ class StoredOrdersTest
             final OrderView end = (OrderView)(isFirst ? model.latestOfChain(order.orderId()) : order);
             final OrderInfo stored = history.endOfChain(order.orderId(), dropped);
             assertEquals(end.isOpen() ? null : end.orderId(), null == stored ? null : stored.orderId(), "" + order);
-            if (end == order)
+            if (end.orderId() == order.orderId())
             {
                 kinds.add(isFirst ? "no chain" : "later id");
             }
