@@ -2,6 +2,7 @@ package io.lockstep.deploy;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,29 +32,26 @@ final class MarkdownLinks
     {
     }
 
-    /** All pages below a folder, without those that a build makes. */
+    /** All pages below a folder. It enters no folder of a build, because other tests delete files there meanwhile. */
     static List<Path> pages(final Path root) throws IOException
     {
-        try (Stream<Path> files = Files.walk(root))
+        final List<Path> pages = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(root))
         {
-            return files
-                .filter((file) -> file.toString().endsWith(".md"))
-                .filter((file) -> !isGenerated(root.relativize(file)))
-                .sorted()
-                .toList();
-        }
-    }
-
-    private static boolean isGenerated(final Path file)
-    {
-        for (final Path name : file)
-        {
-            if (GENERATED.contains(name.toString()))
+            for (final Path entry : entries.sorted().toList())
             {
-                return true;
+                if (entry.toString().endsWith(".md"))
+                {
+                    pages.add(entry);
+                }
+                else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) &&
+                    !GENERATED.contains(entry.getFileName().toString()))
+                {
+                    pages.addAll(pages(entry));
+                }
             }
         }
-        return false;
+        return pages;
     }
 
     /** Links to files or anchors that are not there, one line each: page, line number, link. */
