@@ -93,7 +93,7 @@ class ReleasedScriptsTest
         final Set<String> unsafe = Set.of(
             "api.keys.strict.staff=false", "execution.ids=event", "fix.replace.keeps.order.id=false",
             "fix.logon.shared=true", "fix.contradictions=ignore", "feature.level=7", "fill.limit=none",
-            "staff.route.signatures=optional");
+            "staff.route.signatures=optional", "fix.unknown.chains=ignore");
         assertStatus(7, unsafe);
         final String raise = lockstep("admin feature-level --dry-run");
         unsafe.forEach((name) -> assertEquals(!name.startsWith("feature"), raise.contains(name), name + raise));
