@@ -33,7 +33,7 @@ final class FixApplications
         final ReportPublisher reports = new ReportPublisher();
         agent.observe(reports);
         final OrderSessions orderSessions = new OrderSessions(
-            agent, gate, reports, store, fix.rejectsContradictions(), fix.keepsOrderId(), fix.rejectsUnknownChains());
+            agent, gate, reports, store, fix.rejectsContradictions(), fix.keepsOrderId());
         applications.put(SessionKind.ORDER_ENTRY, orderSessions::create);
         applications.put(SessionKind.DROP_COPY, orderSessions::create);
 

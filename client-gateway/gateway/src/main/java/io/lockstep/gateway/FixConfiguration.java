@@ -33,13 +33,11 @@ record FixConfiguration(
     FixLimits limits,
     boolean rejectsContradictions,
     boolean keepsOrderId,
-    boolean rejectsUnknownChains,
     boolean sharesLogons)
 {
     ChainPolicy chainPolicy()
     {
-        final ChainPolicy following = rejectsUnknownChains ? ChainPolicy.POSSIBLE_CHAINS : ChainPolicy.KNOWN_CHAINS;
-        return keepsOrderId ? following : ChainPolicy.OWN_ORDER;
+        return keepsOrderId ? ChainPolicy.LATEST_ORDER : ChainPolicy.OWN_ORDER;
     }
 
     /** The configuration keys. */
@@ -56,7 +54,6 @@ record FixConfiguration(
         private final Setting<Long> maxPendingBytes;
         private final Setting<String> contradictions;
         private final Setting<Boolean> keepsOrderId;
-        private final Setting<String> unknownChains;
         private final Setting<Boolean> sharesLogons;
 
         Keys(final Settings keys)
@@ -87,8 +84,6 @@ record FixConfiguration(
                 "the answer to an order whose Account(1) or Currency(15) contradicts its key or its symbol");
             keepsOrderId = keys.add(ChangedDefault.FIX_ORDER_ID, Rule.flag(),
                 "whether a plain replacement keeps its OrderID(37), from feature level 8 on");
-            unknownChains = keys.add(ChangedDefault.FIX_UNKNOWN_CHAINS, ignoreOrReject,
-                "the answer for an order that closed below level 9, if nothing says whether it is of a chain");
             sharesLogons = keys.add(ChangedDefault.FIX_SHARED_LOGON, Rule.flag(),
                 "whether one address may use a signed Logon for each kind of session");
         }
@@ -114,8 +109,7 @@ record FixConfiguration(
                 new FixLimits(
                     values.getInt(maxSessions), values.getInt(reservedSessions), values.getInt(maxSessionsPerAccount),
                     values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)),
-                "reject".equals(values.get(contradictions)), values.get(keepsOrderId),
-                "reject".equals(values.get(unknownChains)), values.get(sharesLogons));
+                "reject".equals(values.get(contradictions)), values.get(keepsOrderId), values.get(sharesLogons));
             // Refusing the Logon would be too late: the client has sent its password by then.
             if (!served.isEmpty() && null == configuration.certificateFile() &&
                 !Arrays.stream(configuration.hosts().split(",")).allMatch(Keys::isLoopback))

@@ -130,7 +130,6 @@ final class GatewayMetrics
             UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_ORDER_ID, !settings.keepsOrderId());
             UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_SHARED_LOGON, settings.sharesLogons());
             UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_CONTRADICTIONS, !settings.rejectsContradictions());
-            UnsafeDefaultsMetric.add(scrape, ChangedDefault.FIX_UNKNOWN_CHAINS, !settings.rejectsUnknownChains());
         }
         if (hasModel)
         {

@@ -115,7 +115,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
             new FixAcceptor(
                 gate,
                 Map.of(SessionKind.ORDER_ENTRY,
-                    new OrderSessions(this, gate, reports, null, false, true, true)::create),
+                    new OrderSessions(this, gate, reports, null, false, true)::create),
                 new FixLimits(1, 0, 1, 0, MAX_BODY_BYTES, MAX_PENDING_BYTES), null, () -> 0, null,
                 () -> 0, new LogonReplayGuard(null, false))
                 .accept(fix, SessionKind.ORDER_ENTRY, initializer.connections());

@@ -7,6 +7,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.HistoryStore;
 import io.lockstep.gateway.model.ReadModel;
@@ -15,8 +16,10 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.order.ChainRole;
+import org.agrona.LangUtil;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,9 +36,9 @@ public final class ChainFollower
     /** How often a command is sent again because a further replacement has overtaken it. */
     private static final int MAX_RESENDS = 8;
 
+    private final AsyncClusterClient port;
     private final ClusterFacade cluster;
     private final boolean keepsOrderId;
-    private final boolean rejectsUnknownChains;
 
     /** The last command that was sent for a request, and its outcome. */
     public record Attempt(OrderChange command, Outcome outcome)
@@ -57,9 +60,9 @@ public final class ChainFollower
 
     public ChainFollower(final AsyncClusterClient port, final ChainPolicy policy)
     {
+        this.port = port;
         this.cluster = new ClusterFacade(port);
-        this.keepsOrderId = ChainPolicy.OWN_ORDER != policy;
-        this.rejectsUnknownChains = ChainPolicy.POSSIBLE_CHAINS == policy;
+        this.keepsOrderId = ChainPolicy.LATEST_ORDER == policy;
     }
 
     /** Whether a replaced order, of whose chain the model has no order, may be the first of a chain. */
@@ -69,12 +72,31 @@ public final class ChainFollower
         return ChainRole.UNKNOWN == role ? account.mayLackChain(replaced.orderId()) : ChainRole.FIRST == role;
     }
 
-    /** Whether an order that {@link #mayBeFirst} may answer for its id if the store cannot. */
-    public boolean mayAnswerForItself(final AccountView account, final OrderInfo replaced)
+    /**
+     * Returns what follows if the store cannot lead on from an order that {@link #mayBeFirst}. The call fails with the
+     * given error, unless the recorded events show that the order began no chain.
+     */
+    public Consumer<ApiException> withoutStore(
+        final HttpCall call, final AccountView account, final OrderInfo replaced, final Runnable replyOwn)
     {
         // Only the core's report may stand in. A query of an order that only the store has fails without it anyway.
         final boolean isUndecided = replaced instanceof OrderReport report && ChainRole.UNKNOWN == report.chainRole();
-        return isUndecided && !rejectsUnknownChains && !account.hasEvictedChain(replaced.orderId());
+        if (!isUndecided || account.hasEvictedChain(replaced.orderId()))
+        {
+            return call::fail;
+        }
+        return (lacking) -> port.readChainRole(replaced).whenComplete((role, busy) -> call.run(() ->
+        {
+            if (null != busy)
+            {
+                LangUtil.rethrowUnchecked(busy);
+            }
+            if (ChainRole.FIRST == role || ChainRole.UNKNOWN == role)
+            {
+                throw lacking;
+            }
+            replyOwn.run();
+        }));
     }
 
     /** Returns the retained order of any account that the id means, or null. */

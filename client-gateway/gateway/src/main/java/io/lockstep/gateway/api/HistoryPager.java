@@ -354,20 +354,19 @@ public final class HistoryPager
     /**
      * The last order of an evicted chain. The status of its first order says nothing about how the chain ended.
      *
-     * @param withoutStore answers if the store is absent or down, or lacks the order; null to fail the call then.
+     * @param withoutStore gets the error if the store is absent or down, or lacks the order.
      */
     public void endOfChain(
         final HttpCall call,
         final ReadModel model,
         final OrderInfo first,
         final Consumer<OrderInfo> reader,
-        final Runnable withoutStore)
+        final Consumer<ApiException> withoutStore)
     {
         final Dropped dropped =
             droppedFrom(call.accountIn(model).orders(HistoryQuery.newest(first.instrumentId(), 1)), model);
-        final Consumer<String> lacking = null != withoutStore ? (store) -> withoutStore.run() :
-            (store) -> call.fail(ApiErrors.tooFarBack("orderId: order " + first.orderId() +
-            " was replaced; the orders that followed it are no longer kept here, and " + store));
+        final Consumer<String> lacking = (store) -> withoutStore.accept(ApiErrors.tooFarBack("orderId: order " +
+            first.orderId() + " was replaced; the orders that followed it are no longer kept here, and " + store));
 
         askOrElse(call, lacking, () -> Optional.ofNullable(older.endOfChain(first.orderId(), dropped))
             .ifPresentOrElse(reader, () -> lacking.accept("the store lacks them")));

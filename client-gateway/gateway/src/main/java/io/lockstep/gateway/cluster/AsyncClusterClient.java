@@ -3,7 +3,9 @@ package io.lockstep.gateway.cluster;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.order.OrderRateTracker;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.order.ChainRole;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -83,6 +85,18 @@ public interface AsyncClusterClient
         final Executor handOff)
     {
         return read(caller, (model) -> query.apply(AccountOrders.of(model, accountId)), fallback, handOff);
+    }
+
+    /**
+     * Reads a closed order's place in a chain from the recorded events. That is slow, so ask the model and the store
+     * first. The model must have seen the order close, or have started later.
+     *
+     * @return {@link ChainRole#UNKNOWN} if the events are gone. It completes on any thread, and fails with a busy error
+     *     if the events take too long.
+     */
+    default CompletableFuture<ChainRole> readChainRole(final OrderInfo closed)
+    {
+        return CompletableFuture.completedFuture(ChainRole.UNKNOWN);
     }
 
     /** Whether the model lags so much that a query to the cluster is faster than a {@link #read}. */

@@ -15,6 +15,7 @@ import io.lockstep.gateway.security.RecvWindowValidator;
 import io.lockstep.metrics.Histogram;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.order.ChainRole;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
@@ -51,6 +52,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     /** How long any command waits for the check of a new leader, which usually takes a fraction of that. */
     private static final long CHECK_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHAIN_READ_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long ADMIN_ORDERING_KEY = Long.MIN_VALUE;
     private static final long HALT_ORDERING_KEY = Long.MIN_VALUE + 1;
     private static final long ALIVE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -73,6 +75,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private final AdaptiveConcurrencyLimit concurrencyLimit;
     private final AdmissionControl admission;
     private final ReadScheduler reads;
+    private final ChainRoleReader chainRoles;
     private final long sendTimeoutNs;
     private final long readTimeoutNs;
     private final NanoClock clock;
@@ -108,6 +111,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         this.concurrencyLimit = new AdaptiveConcurrencyLimit(maxInFlight, maxWaitNs);
         this.admission = new AdmissionControl(maxInFlight, concurrencyLimit);
         this.reads = new ReadScheduler(feed, admission, readTimeoutNs, clock);
+        this.chainRoles = new ChainRoleReader(feed::openTail, clock, CHAIN_READ_TIMEOUT_NS);
         this.sendTimeoutNs = sendTimeoutNs;
         this.readTimeoutNs = readTimeoutNs;
         this.clock = clock;
@@ -317,6 +321,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
                 abortUnsent(request);
             }
         });
+        chainRoles.close();
         link.close();
         feed.close();
     }
@@ -409,6 +414,12 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     public boolean isLagging()
     {
         return isLagging;
+    }
+
+    @Override
+    public CompletableFuture<ChainRole> readChainRole(final OrderInfo closed)
+    {
+        return chainRoles.read(closed, feed.eventSeq());
     }
 
     private <T> CompletableFuture<T> admit(final Caller caller, final ModelQuery<T> read, final Executor handOff)

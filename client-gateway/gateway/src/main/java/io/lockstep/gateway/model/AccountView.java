@@ -8,11 +8,13 @@ import io.lockstep.gateway.model.history.HistoryPage;
 import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.gateway.model.history.OrderHistoryEntry;
 import io.lockstep.gateway.model.history.PageCollector;
+import io.lockstep.gateway.model.order.EvictedIdSet;
 import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.order.ChainRole;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -141,22 +143,21 @@ public final class AccountView
         return orders.chains.evicted().mayContain(orderId) || isBeforeSnapshot(orderId);
     }
 
-    /**
-     * Whether this id is known to be that of an evicted order which has ended a chain.
-     *
-     * @param countsUnfilled whether a chain counts although its earlier orders had no fill.
-     */
-    public boolean hasEvictedChainEnd(final long orderId, final boolean countsUnfilled)
+    /** The place in a chain of an evicted order that was not replaced; unknown if the model cannot tell. */
+    public ChainRole roleOfEvictedEnd(final long orderId)
     {
-        return orders.chains.evictedEnds(true).contains(orderId) ||
-            countsUnfilled && orders.chains.evictedEnds(false).contains(orderId);
-    }
-
-    /** As {@link #hasEvictedChainEnd}, but also true if the model cannot tell. */
-    public boolean mayLackChainEnd(final long orderId, final boolean countsUnfilled)
-    {
-        return orders.chains.evictedEnds(true).mayContain(orderId) ||
-            countsUnfilled && orders.chains.evictedEnds(false).mayContain(orderId) || isBeforeSnapshot(orderId);
+        final EvictedIdSet afterFills = orders.chains.evictedEnds(true);
+        final EvictedIdSet others = orders.chains.evictedEnds(false);
+        if (afterFills.contains(orderId))
+        {
+            return ChainRole.AFTER_FILLS;
+        }
+        if (others.contains(orderId))
+        {
+            return ChainRole.LATER;
+        }
+        final boolean mayLack = afterFills.mayContain(orderId) || others.mayContain(orderId);
+        return mayLack || isBeforeSnapshot(orderId) ? ChainRole.UNKNOWN : ChainRole.NONE;
     }
 
     private boolean isBeforeSnapshot(final long orderId)

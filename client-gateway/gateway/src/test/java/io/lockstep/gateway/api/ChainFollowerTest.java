@@ -6,6 +6,7 @@ import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.QueryOrder;
 import io.lockstep.gateway.cluster.OrderReport;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.fix.FixKey;
 import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.RawFixClient;
@@ -40,6 +41,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -113,23 +115,22 @@ class ChainFollowerTest
         http.store = http.everything();
         http.cluster.answer = this::report;
 
-        overFix(true, false, (client) -> client.send("H", "11=c1|37=1", SELL).next("8", "150=I", "39=2", "37=1"));
+        overFix(true, (client) -> client.send("H", "11=c1|37=1", SELL).next("8", "150=I", "39=2", "37=1"));
     }
 
     /** Order 3 has ended a chain, and order 100 is of none. Only from level 9 on does the core say so. */
     @ParameterizedTest
     @CsvSource({
-        "8, evicted,  reject, j, 8",
-        "8, evicted,  ignore, j, 8",
-        "8, reloaded, ignore, j, 8",
-        "8, released, reject, j, j",
-        "8, snapshot, reject, j, j",
-        "8, released, ignore, 8, 8",
-        "8, snapshot, ignore, 8, 8",
-        "9, snapshot, reject, j, 8",
-        "9, snapshot, ignore, j, 8"})
+        "8, evicted,  gone, j, 8",
+        "8, reloaded, gone, j, 8",
+        "8, released, kept, j, 8",
+        "8, snapshot, kept, j, 8",
+        "8, released, gone, j, j",
+        "8, snapshot, gone, j, j",
+        "8, snapshot, slow, j, j",
+        "9, snapshot, gone, j, 8"})
     void shouldRejectTheStatusRequestForALastOrderWithoutTheFillsOfItsChain(
-        final int level, final String past, final String setting, final String ofLast, final String ofPlain)
+        final int level, final String past, final String events, final String ofLast, final String ofPlain)
         throws IOException
     {
         launch(false);
@@ -145,7 +146,9 @@ class ChainFollowerTest
             default -> assertEquals("evicted", past);
         }
 
-        overFix(true, "reject".equals(setting), (client) ->
+        recordedEventsAre(events);
+
+        overFix(true, (client) ->
         {
             client.send("H", "11=replacement-3|37=3", SELL).next(ofLast);
             client.send("H", "11=c100|37=100", SELL).next(ofPlain);
@@ -166,7 +169,7 @@ class ChainFollowerTest
         chainRoles.put(2L, role);
         http.cluster.answer = this::report;
 
-        overFix(false, true, (client) -> client.send("H", "11=replacement-2|37=2", SELL).next(answer));
+        overFix(false, (client) -> client.send("H", "11=replacement-2|37=2", SELL).next(answer));
     }
 
     @Test
@@ -181,7 +184,7 @@ class ChainFollowerTest
                 new QueryOrder(ALICE, 1, ids.get(query.clientOrderId()), null)) :
             reject(RejectCode.UNKNOWN_ORDER, 0);
 
-        overFix(true, false, (client) ->
+        overFix(true, (client) ->
         {
             final String change = SELL + "|40=2|38=1|44=1|11=g";
             client.send("G", "41=replacement-3|37=1", change).next("9", "39=2", "102=0", "37=NONE");
@@ -196,14 +199,11 @@ class ChainFollowerTest
         });
     }
 
-    private void overFix(
-        final boolean keepsOrderId, final boolean rejectsUnknownChains, final Consumer<RawFixClient> script)
-        throws IOException
+    private void overFix(final boolean keepsOrderId, final Consumer<RawFixClient> script) throws IOException
     {
         final ReportPublisher reports = new ReportPublisher();
         reports.onReady(http.cluster.model, 0);
-        final OrderSessions sessions =
-            new OrderSessions(http.cluster, http.gate, reports, null, false, keepsOrderId, rejectsUnknownChains);
+        final OrderSessions sessions = new OrderSessions(http.cluster, http.gate, reports, null, false, keepsOrderId);
         try (SessionFixture fix = new SessionFixture(directory, http.gate, sessions::create);
             RawFixClient client = new RawFixClient(fix.port(SessionKind.ORDER_ENTRY), FixProfile.PLAIN))
         {
@@ -298,11 +298,10 @@ class ChainFollowerTest
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void shouldAnswerAsRelease07DidUnlessTheOrderIsKnownToHaveBegunAChain(
+    void shouldAskTheEventsWhetherAnOrderHasBegunAChainIfNothingElseKnows(
         final boolean hasStore, final boolean isFromFile) throws IOException
     {
-        http = HttpFixture.followingChains(directory, hasStore, ChainPolicy.KNOWN_CHAINS);
-        script = http.cluster.script;
+        launch(hasStore);
         fillChain(1);
         replaceWithoutChain(5);
         closeOrders(ReadModel.DEFAULT_MAX_CLOSED_ORDERS);
@@ -318,21 +317,37 @@ class ChainFollowerTest
             RestartedModel.restart(http.cluster.model, ALICE, 10_000);
         }
 
+        assertHas(query("1"), "\"code\":-1127");
+        assertHas(query("2"), CANCELED, "\"orderId\":2");
         assertHas(query("5"), CANCELED, "\"orderId\":5");
+        recordedEventsAre("slow");
+        assertHas(query("5"), BUSY);
+        recordedEventsAre("gone");
+        assertHas(query("5"), "\"code\":-1127");
         if (hasStore)
         {
             http.store = http.everything();
             assertHas(query("1"), FILLED, "\"orderId\":3");
+            assertHas(query("5"), CANCELED, "\"orderId\":5");
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"KNOWN_CHAINS, false", "KNOWN_CHAINS, true", "POSSIBLE_CHAINS, false", "POSSIBLE_CHAINS, true"})
-    void shouldTakeTheCoresWordOnAChainOfWhichTheModelKnowsNothing(final ChainPolicy policy, final boolean hasStore)
-        throws IOException
+    private void recordedEventsAre(final String state)
     {
-        http = HttpFixture.followingChains(directory, hasStore, policy);
-        script = http.cluster.script;
+        http.cluster.recordedEvents = switch (state)
+        {
+            case "gone" -> (role) -> CompletableFuture.completedFuture(ChainRole.UNKNOWN);
+            case "slow" -> (role) -> CompletableFuture.failedFuture(ApiErrors.busy("reading"));
+            default -> CompletableFuture::completedFuture;
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTakeTheCoresWordOnAChainOfWhichTheModelKnowsNothing(final boolean hasStore) throws IOException
+    {
+        launch(hasStore);
+        recordedEventsAre("gone");
         fillChain(1);
         replaceWithoutChain(5);
         chainRoles.putAll(Map.of(1L, ChainRole.FIRST, 2L, ChainRole.LATER, 5L, ChainRole.NONE));

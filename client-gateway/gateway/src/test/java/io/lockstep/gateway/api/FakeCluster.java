@@ -9,10 +9,13 @@ import io.lockstep.gateway.cluster.ClusterStatus;
 import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.order.ChainRoleProjection;
 import io.lockstep.gateway.model.order.OrderRateTracker;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.order.ChainRole;
 
 import java.util.List;
 import java.util.Set;
@@ -37,10 +40,12 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
     public final ReadModel model = new ReadModel();
     /** The same, but nothing is dropped from it. */
     final ReadModel everything = new ReadModel(MAX_HISTORY, MAX_HISTORY);
+    private final ChainRoleProjection chainRoles = new ChainRoleProjection();
     public final EventScript script = new EventScript((buffer, offset) ->
     {
         model.apply(buffer, offset);
         everything.apply(buffer, offset);
+        chainRoles.apply(buffer, offset);
     });
     public final List<ClusterCommand> commands = new CopyOnWriteArrayList<>();
     public volatile Function<ClusterCommand, Outcome> answer = (command) -> Outcome.of(Outcome.Kind.UNKNOWN, null);
@@ -51,6 +56,8 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
     public volatile RejectCode earlierReject;
     public volatile boolean isUpToDate;
     public volatile String notReady;
+    /** Stands between the role that the events show and the caller of {@link #readChainRole}. */
+    volatile Function<ChainRole, CompletableFuture<ChainRole>> recordedEvents = CompletableFuture::completedFuture;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
         (task) -> new Thread(task, "fake-cluster"));
 
@@ -120,6 +127,12 @@ public final class FakeCluster implements AsyncClusterClient, AutoCloseable
         final Executor handOff)
     {
         return onThread(handOff, () -> query.apply(model));
+    }
+
+    @Override
+    public CompletableFuture<ChainRole> readChainRole(final OrderInfo closed)
+    {
+        return recordedEvents.apply(chainRoles.roleOf(closed));
     }
 
     @Override

@@ -108,13 +108,7 @@ public final class HttpFixture implements AutoCloseable
     /** A gateway that takes the OrderID of a FIX chain for its latest order. */
     public static HttpFixture followingChains(final Path directory, final boolean hasStore) throws IOException
     {
-        return followingChains(directory, hasStore, ChainPolicy.POSSIBLE_CHAINS);
-    }
-
-    static HttpFixture followingChains(final Path directory, final boolean hasStore, final ChainPolicy policy)
-        throws IOException
-    {
-        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, hasStore, policy);
+        return new HttpFixture(directory, DEFAULT_LIMITS, RateLimits.UNLIMITED, hasStore, ChainPolicy.LATEST_ORDER);
     }
 
     private HttpFixture(

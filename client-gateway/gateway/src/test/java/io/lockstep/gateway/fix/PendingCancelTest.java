@@ -28,7 +28,7 @@ class PendingCancelTest
             RawFixClient third = fix.connect(FixProfile.PLAIN))
         {
             final OrderSessions sessions =
-                new OrderSessions(cluster, fix.gate, new ReportPublisher(), null, false, true, true);
+                new OrderSessions(cluster, fix.gate, new ReportPublisher(), null, false, true);
             fix.factory = (session) ->
             {
                 fix.lastSession = session;

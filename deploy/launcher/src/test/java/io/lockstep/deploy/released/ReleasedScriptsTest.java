@@ -93,7 +93,7 @@ class ReleasedScriptsTest
         final Set<String> unsafe = Set.of(
             "api.keys.strict.staff=false", "execution.ids=event", "fix.replace.keeps.order.id=false",
             "fix.logon.shared=true", "fix.contradictions=ignore", "feature.level=7", "fill.limit=none",
-            "staff.route.signatures=optional", "fix.unknown.chains=ignore");
+            "staff.route.signatures=optional");
         assertStatus(7, unsafe);
         final String raise = lockstep("admin feature-level --dry-run");
         unsafe.forEach((name) -> assertEquals(!name.startsWith("feature"), raise.contains(name), name + raise));
@@ -124,7 +124,7 @@ class ReleasedScriptsTest
             assertTrue(amendmentId(orderId) > FIRST_REPORT_ID);
             assertCancels(orderId);
         }
-        assertStatus(FeatureLevel.LATEST, Set.of("fix.contradictions=ignore", "fix.unknown.chains=ignore"));
+        assertStatus(FeatureLevel.LATEST, Set.of("fix.contradictions=ignore"));
     }
 
     private void setUp(final String createKeys) throws IOException

@@ -386,8 +386,8 @@ public final class OrderResource
             }
             else if (ChainFollower.mayBeFirst(call.accountIn(model), named))
             {
-                final boolean mayBeOwn = chains.mayAnswerForItself(call.accountIn(model), named);
-                history.endOfChain(call, model, named, reply, mayBeOwn ? replyOwn : null);
+                history.endOfChain(
+                    call, model, named, reply, chains.withoutStore(call, call.accountIn(model), named, replyOwn));
             }
             else
             {

@@ -24,24 +24,24 @@ final class EvictedOrderFinder
 {
     private final AsyncClusterClient port;
     private final boolean keepsOrderId;
-    private final boolean rejectsUnknownChains;
 
     /** @param isOrderIdKnown false if its OrderID may be that of an earlier order. Its status is right in any case. */
     record ClosedOrder(OrderInfo order, boolean isOrderIdKnown)
     {
     }
 
-    EvictedOrderFinder(final AsyncClusterClient port, final boolean keepsOrderId, final boolean rejectsUnknownChains)
+    EvictedOrderFinder(final AsyncClusterClient port, final boolean keepsOrderId)
     {
         this.port = port;
         this.keepsOrderId = keepsOrderId;
-        this.rejectsUnknownChains = rejectsUnknownChains;
     }
 
     /** Whether a report of a queried order would lack the OrderID or the fills of its chain. Fails if busy. */
     CompletableFuture<Boolean> isPartial(final OrderInfo order)
     {
-        return isPartial(order, rejectsUnknownChains);
+        return knownRole(order)
+            .thenCompose((role) -> ChainRole.UNKNOWN == role ? port.readChainRole(order) : completedFuture(role))
+            .thenApply(this::isPartial);
     }
 
     /** Completes with null unless the core has a closed order with these ids, and its status is that of its chain. */
@@ -73,25 +73,29 @@ final class EvictedOrderFinder
             return completedFuture(null);
         }
         return !keepsOrderId ? completedFuture(new ClosedOrder(order, true)) :
-            isPartial(order, true).thenApply((isPartial) -> new ClosedOrder(order, !isPartial));
+            knownRole(order).thenApply((role) -> new ClosedOrder(order, !isPartial(role)));
     }
 
-    /** @param ifUnknown the answer if neither the core nor the model can tell. */
-    private CompletableFuture<Boolean> isPartial(final OrderInfo order, final boolean ifUnknown)
+    private boolean isPartial(final ChainRole role)
+    {
+        return ChainRole.UNKNOWN == role || ChainRole.AFTER_FILLS == role || ChainRole.LATER == role && keepsOrderId;
+    }
+
+    /** What the core or the model knows. A report that is whole counts as one of no chain. */
+    private CompletableFuture<ChainRole> knownRole(final OrderInfo order)
     {
         if (!(order instanceof OrderReport report) || OrderChangePlanner.isOpen(order) || OrderReport.hasTerms(order) ||
             order.extras().fields().has(OrderField.CHAIN_FILLED_QUANTITY))
         {
-            return completedFuture(false);
+            return completedFuture(ChainRole.NONE);
         }
         if (ChainRole.UNKNOWN != report.chainRole())
         {
-            return completedFuture(
-                ChainRole.AFTER_FILLS == report.chainRole() || ChainRole.LATER == report.chainRole() && keepsOrderId);
+            return completedFuture(report.chainRole());
         }
         return port.peek(
             new Caller(Caller.Lane.QUERY, order.accountId()),
-            (model) -> isPartial(model.account(order.accountId()), order.orderId(), ifUnknown),
+            (model) -> roleIn(model.account(order.accountId()), order.orderId()),
             () ->
             {
                 throw ApiErrors.busy("the read model is behind");
@@ -99,9 +103,8 @@ final class EvictedOrderFinder
             Runnable::run);
     }
 
-    private boolean isPartial(final AccountView account, final long orderId, final boolean ifUnknown)
+    private static ChainRole roleIn(final AccountView account, final long orderId)
     {
-        return null != account && (account.hasEvictedChainEnd(orderId, keepsOrderId) ||
-            ifUnknown && account.mayLackChainEnd(orderId, keepsOrderId));
+        return null == account ? ChainRole.NONE : account.roleOfEvictedEnd(orderId);
     }
 }

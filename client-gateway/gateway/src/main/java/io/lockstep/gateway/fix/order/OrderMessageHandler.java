@@ -518,7 +518,7 @@ final class OrderMessageHandler
         {
             if (null != busy)
             {
-                rejectMessage(ApiErrors.busy("the read model is behind"));
+                rejectMessage(ApiErrors.busy("the chain of order " + order.orderId() + " is not known yet"));
             }
             else if (isPartial)
             {

@@ -49,15 +49,14 @@ public final class OrderSessions
         final ReportPublisher publisher,
         final ReportStore store,
         final boolean rejectsContradictions,
-        final boolean keepsOrderId,
-        final boolean rejectsUnknownChains)
+        final boolean keepsOrderId)
     {
         this.store = store;
         this.rejectsContradictions = rejectsContradictions;
         this.keepsOrderId = keepsOrderId;
         this.port = port;
         this.level = new LevelProbe(port);
-        this.evictedOrders = new EvictedOrderFinder(port, keepsOrderId, rejectsUnknownChains);
+        this.evictedOrders = new EvictedOrderFinder(port, keepsOrderId);
         this.gate = gate;
         this.publisher = publisher;
     }

@@ -140,17 +140,16 @@ class UpCommandTest
         {
             up("--defaults", "0.8");
             assertEquals("api.keys.strict.staff=true\nfix.contradictions=reject\n" + FIX_OF_07 +
-                "fix.unknown.chains=reject\nready.while.lagging=true\nfence.payouts=true\n", defaultSettings());
+                "ready.while.lagging=true\nfence.payouts=true\n", defaultSettings());
         }
 
         final List<String> said = new ArrayList<>();
         new DefaultsChanger(new Instance(dir), Defaults.V0_7).apply(said::add);
         assertEquals("fix.contradictions changes from reject to ignore", said.get(0));
-        assertEquals("fix.unknown.chains changes from reject to ignore", said.get(1));
-        assertEquals("ready.while.lagging changes from true to false", said.get(2));
-        assertEquals("kafka.compression changes from lz4 to gzip", said.get(3));
-        assertEquals("start.creates.cluster changes from false to true", said.get(4));
-        assertTrue(said.get(5).startsWith("execution.ids stays event, because"), said.toString());
+        assertEquals("ready.while.lagging changes from true to false", said.get(1));
+        assertEquals("kafka.compression changes from lz4 to gzip", said.get(2));
+        assertEquals("start.creates.cluster changes from false to true", said.get(3));
+        assertTrue(said.get(4).startsWith("execution.ids stays event, because"), said.toString());
     }
 
     @Test

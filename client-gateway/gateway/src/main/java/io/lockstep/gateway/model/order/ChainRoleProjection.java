@@ -1,0 +1,160 @@
+package io.lockstep.gateway.model.order;
+
+import io.lockstep.client.event.EventView;
+import io.lockstep.projection.OrderInfo;
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderOptionsSetDecoder;
+import io.lockstep.sbe.event.OrderPendingDecoder;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
+import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.sbe.order.ChainRole;
+import io.lockstep.sbe.order.OrderField;
+import io.lockstep.sbe.order.OrderFieldValues;
+import io.lockstep.sbe.order.OrderFieldsCodec;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongArrayQueue;
+
+/**
+ * Derives from the events what the core records only from feature level 9 on: the place in a chain of each closed order
+ * that it remembers. It needs all events from the first. Not thread-safe.
+ */
+public final class ChainRoleProjection
+{
+    /** The core remembers 262,144 closed orders. The rest is a margin for the age of its report. */
+    static final int CAPACITY = 327_680;
+
+    private final EventView view = new EventView();
+    private final OrderFieldValues fields = new OrderFieldValues();
+    /** The open orders that have continued a chain. */
+    private final Long2ObjectHashMap<ChainRole> openRoles = new Long2ObjectHashMap<>();
+    /** The latest closed orders that were of a chain, or were replaced. */
+    private final Long2ObjectHashMap<ChainRole> closedRoles = new Long2ObjectHashMap<>();
+    private final LongArrayQueue closingOrder = new LongArrayQueue();
+    private long highestOrderId;
+    /** Of the current command. Either may come first. */
+    private long replacedOrderId = OrderInfo.NONE;
+    private long chainOrderId = OrderInfo.NONE;
+    private boolean isAtCommandBoundary = true;
+
+    public void apply(final DirectBuffer buffer, final int offset)
+    {
+        switch (view.wrap(buffer, offset).templateId())
+        {
+            case OrderOptionsSetDecoder.TEMPLATE_ID -> onOptions(view.options());
+            case OrderPendingDecoder.TEMPLATE_ID -> onPlaced(view.pending().orderId());
+            case OrderAcceptedDecoder.TEMPLATE_ID -> onPlaced(view.accepted().orderId());
+            case OrderReplacedDecoder.TEMPLATE_ID ->
+            {
+                onReplaced(view.replaced().replacedOrderId());
+                onPlaced(view.replaced().orderId());
+            }
+            case OrderClosedDecoder.TEMPLATE_ID -> onClosed(view.closed());
+            case TradeDecoder.TEMPLATE_ID -> onTrade(view.trade());
+            default -> view.requireKnownOrSkippable();
+        }
+        isAtCommandBoundary = 0 != view.header().lastOfCommand();
+        if (isAtCommandBoundary)
+        {
+            onCommandEnd();
+        }
+    }
+
+    /** Returns {@link ChainRole#UNKNOWN} until the events have decided the role of this closed order. */
+    public ChainRole roleOf(final OrderInfo closed)
+    {
+        final long orderId = closed.orderId();
+        if (!isAtCommandBoundary || orderId > highestOrderId)
+        {
+            return ChainRole.UNKNOWN;
+        }
+        // Only its replacement tells whether an order has begun a chain. Any other role is fixed when it is placed.
+        final boolean mayBeFirst = CloseReason.REPLACED == closed.closeReason();
+        final ChainRole ofOpen = openRoles.getOrDefault(orderId, mayBeFirst ? ChainRole.UNKNOWN : ChainRole.NONE);
+
+        return closedRoles.getOrDefault(orderId, ofOpen);
+    }
+
+    public boolean isAtCommandBoundary()
+    {
+        return isAtCommandBoundary;
+    }
+
+    /** The orders that it holds. */
+    int size()
+    {
+        return openRoles.size() + closedRoles.size();
+    }
+
+    private void onOptions(final OrderOptionsSetDecoder event)
+    {
+        final ChainRole role = ChainRole.of(OrderFieldsCodec.get(event, fields));
+        if (ChainRole.NONE != role)
+        {
+            openRoles.put(event.orderId(), role);
+            chainOrderId = fields.get(OrderField.CHAIN_ORDER_ID);
+        }
+    }
+
+    private void onPlaced(final long orderId)
+    {
+        highestOrderId = Math.max(highestOrderId, orderId);
+    }
+
+    private void onClosed(final OrderClosedDecoder event)
+    {
+        if (CloseReason.REPLACED == event.closeReason())
+        {
+            onReplaced(event.orderId());
+        }
+        else
+        {
+            close(event.orderId());
+        }
+    }
+
+    private void onTrade(final TradeDecoder event)
+    {
+        if (0 == event.buyerLeavesQuantity())
+        {
+            close(event.buyerOrderId());
+        }
+        if (0 == event.sellerLeavesQuantity())
+        {
+            close(event.sellerOrderId());
+        }
+    }
+
+    private void onReplaced(final long orderId)
+    {
+        replacedOrderId = orderId;
+        openRoles.putIfAbsent(orderId, ChainRole.NONE);
+        close(orderId);
+    }
+
+    private void onCommandEnd()
+    {
+        if (OrderInfo.NONE != replacedOrderId && replacedOrderId == chainOrderId)
+        {
+            closedRoles.put(replacedOrderId, ChainRole.FIRST);
+        }
+        replacedOrderId = OrderInfo.NONE;
+        chainOrderId = OrderInfo.NONE;
+    }
+
+    private void close(final long orderId)
+    {
+        final ChainRole role = openRoles.remove(orderId);
+        if (null != role)
+        {
+            closedRoles.put(orderId, role);
+            closingOrder.addLong(orderId);
+            if (closingOrder.size() > CAPACITY)
+            {
+                closedRoles.remove(closingOrder.pollLong());
+            }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.client.TailHaltedException;
+import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.model.EventScript;
+import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.sbe.order.ChainRole;
+import org.agrona.concurrent.CachedNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+class ChainRoleReaderTest
+{
+    private static final long ALICE = 1;
+
+    private final ReadModel model = new ReadModel();
+    private final List<UnsafeBuffer> events = new ArrayList<>();
+    /** The event after which each tail began. */
+    private final List<Long> starts = new CopyOnWriteArrayList<>();
+    private final CachedNanoClock clock = new CachedNanoClock();
+    private ChainRoleReader reader = new ChainRoleReader(this::tail, clock, TimeUnit.MINUTES.toNanos(1));
+    private long firstReplacementSeq;
+    private volatile RuntimeException failure;
+    private volatile boolean isStalled;
+
+    @BeforeEach
+    void record()
+    {
+        final EventScript script = new EventScript((buffer, offset) ->
+        {
+            model.apply(buffer, offset);
+            final UnsafeBuffer copy = new UnsafeBuffer(new byte[buffer.capacity() - offset]);
+            copy.putBytes(0, buffer, offset, copy.capacity());
+            events.add(copy);
+        });
+        script.reference().account(ALICE).limit(1, ALICE, Side.SELL, TimeInForce.GTC, 100, 10, "chain")
+            .chained(2, ALICE, 1, 0).replaced(2, 1, ALICE, Side.SELL, TimeInForce.GTC, 100, 10);
+        firstReplacementSeq = script.eventSeq();
+        script.limit(3, ALICE, Side.SELL, TimeInForce.GTC, 100, 10, "plain")
+            .replaced(4, 3, ALICE, Side.SELL, TimeInForce.GTC, 100, 10);
+    }
+
+    @AfterEach
+    void close()
+    {
+        reader.close();
+    }
+
+    @Test
+    void shouldReadOnlyAsFarAsNeededAndEachEventOnce()
+    {
+        assertEquals(ChainRole.FIRST, read(1).join());
+        assertEquals(ChainRole.NONE, read(3).join());
+        assertEquals(ChainRole.FIRST, read(1).join());
+
+        assertEquals(List.of(0L, firstReplacementSeq), starts);
+    }
+
+    @Test
+    void shouldAskForEventsThatAreGoneOnceAMinute()
+    {
+        failure = new TailHaltedException("deleted");
+        assertEquals(ChainRole.UNKNOWN, read(3).join());
+        failure = null;
+        assertEquals(ChainRole.UNKNOWN, read(3).join());
+
+        clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
+        assertEquals(ChainRole.NONE, read(3).join());
+    }
+
+    @Test
+    void shouldBeBusyAfterAnyOtherFailure()
+    {
+        failure = new IllegalStateException("no media driver");
+        assertBusy(read(3));
+
+        failure = null;
+        assertEquals(ChainRole.NONE, read(3).join());
+    }
+
+    @Test
+    void shouldBeBusyWhileTheEventsTakeTooLongAndGoOnReading()
+    {
+        reader = new ChainRoleReader(this::tail, clock, TimeUnit.MILLISECONDS.toNanos(20));
+        isStalled = true;
+        assertBusy(read(3));
+
+        isStalled = false;
+        ChainRole role = null;
+        while (null == role)
+        {
+            role = read(3).exceptionally((busy) -> null).join();
+        }
+        assertEquals(ChainRole.NONE, role);
+        assertEquals(List.of(0L), starts);
+    }
+
+    private static void assertBusy(final CompletableFuture<ChainRole> role)
+    {
+        final Throwable cause = assertThrows(CompletionException.class, role::join).getCause();
+        assertEquals(-1001, assertInstanceOf(ApiException.class, cause).code());
+    }
+
+    private CompletableFuture<ChainRole> read(final long orderId)
+    {
+        return reader.read(model.order(orderId), model.eventSeq());
+    }
+
+    /** Delivers one event a poll. */
+    private EventFeed tail(final Checkpoint start, final EventHandler handler)
+    {
+        starts.add(start.eventSeq());
+        return new EventFeed()
+        {
+            private int next = (int)start.eventSeq();
+
+            @Override
+            public int poll(final int eventLimit)
+            {
+                if (null != failure)
+                {
+                    throw failure;
+                }
+                if (isStalled)
+                {
+                    return 0;
+                }
+                final UnsafeBuffer event = events.get(next++);
+                handler.onEvent(event, 0, event.capacity(), next, 32L * next, next);
+                return 1;
+            }
+
+            @Override
+            public void close()
+            {
+            }
+        };
+    }
+}
