@@ -10,7 +10,7 @@ import io.lockstep.core.types.Invariants;
 public final class SettlementLag
 {
     private static final int NO_LIMIT = 0;
-    private static final int MIN_LIMIT_SECONDS = 60;
+    private static final int MIN_LIMIT_SECONDS = 120;
     private static final int MAX_LIMIT_SECONDS = 86_400;
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int SAMPLES_PER_LIMIT = 60;

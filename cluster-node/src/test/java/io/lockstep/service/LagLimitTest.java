@@ -41,8 +41,8 @@ class LagLimitTest
     @Test
     void shouldRejectOnlyNewOrdersWhileTheBridgeIsDead()
     {
-        assertEquals(NONE, setLimit(60));
-        pass(60);
+        assertEquals(NONE, setLimit(120));
+        pass(120);
         assertEquals(NONE, order());
         pass(1);
 
@@ -61,7 +61,7 @@ class LagLimitTest
     @Test
     void shouldNeverRejectOnAnIdleExchangeWhoseEventsAreSettled()
     {
-        setLimit(60);
+        setLimit(120);
         pass(30);
         acknowledge(service.events.eventSeq());
         pass(3_600);
@@ -75,7 +75,7 @@ class LagLimitTest
     @Test
     void shouldResumeOnceALongBacklogIsWithinTheLimit()
     {
-        setLimit(60);
+        setLimit(120);
         final List<Long> eventSeqs = new ArrayList<>();
         for (int second = 0; second <= 1_000; second++)
         {
@@ -88,10 +88,10 @@ class LagLimitTest
         acknowledge(eventSeqs.get(500));
         pass(1);
         assertEquals(BUSY, order());
-        acknowledge(eventSeqs.get(940));
+        acknowledge(eventSeqs.get(878));
         pass(1);
         assertEquals(BUSY, order());
-        acknowledge(eventSeqs.get(944));
+        acknowledge(eventSeqs.get(886));
         pass(1);
         assertEquals(NONE, order());
     }
@@ -109,13 +109,13 @@ class LagLimitTest
     @Test
     void shouldFollowAChangedLimitAtOnce()
     {
-        setLimit(60);
-        pass(100);
-        assertEquals(RejectCode.INVALID_REFERENCE_DATA, setLimit(59));
-        assertEquals(BUSY, order());
         setLimit(120);
+        pass(200);
+        assertEquals(RejectCode.INVALID_REFERENCE_DATA, setLimit(119));
+        assertEquals(BUSY, order());
+        setLimit(240);
         assertEquals(NONE, order());
-        setLimit(90);
+        setLimit(180);
         assertEquals(BUSY, order());
         setLimit(0);
         assertEquals(NONE, order());
@@ -126,7 +126,7 @@ class LagLimitTest
     {
         final Replica replica = new Replica(service.session);
         apply(replica, service.genesis());
-        apply(replica, encodeLimit(60));
+        apply(replica, encodeLimit(120));
         final long withoutSample = replica.service().core.stateHash();
         replica.apply(new Replica.Entry(Replica.Entry.Kind.TIMER, null, 0, 0, ServiceFixture.NOW_NS));
         assertNotEquals(withoutSample, replica.service().core.stateHash());
@@ -134,7 +134,7 @@ class LagLimitTest
         replica.apply(new Replica.Entry(Replica.Entry.Kind.SNAPSHOT, null, 0, 0, 0));
         replica.crash(0, 0);
 
-        assertEquals(60, replica.service().core.settlementLag().limitSeconds());
+        assertEquals(120, replica.service().core.settlementLag().limitSeconds());
         assertEquals(7, replica.service().core.settlementLag().lagNs(ServiceFixture.NOW_NS + 7));
     }
 

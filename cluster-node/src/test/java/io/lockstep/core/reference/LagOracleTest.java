@@ -33,7 +33,7 @@ class LagOracleTest
             if (0 == i % 1_000 || !isBridgeDown && chance.oneIn(50))
             {
                 differential.apply(workload.command(Command.Kind.LAG_LIMIT,
-                    0 == i % 1_000 ? 60 : chance.of(List.of(-1, 0, 59, 60, 61, 600, 86_400, 86_401))));
+                    0 == i % 1_000 ? 120 : chance.of(List.of(-1, 0, 119, 120, 121, 600, 86_400, 86_401))));
             }
             if (chance.oneIn(4))
             {

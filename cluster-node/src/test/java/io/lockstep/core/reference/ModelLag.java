@@ -20,7 +20,7 @@ final class ModelLag
 
     Answer set(final int seconds)
     {
-        Refused.when(0 != seconds && (seconds < 60 || seconds > 86_400), RejectCode.INVALID_REFERENCE_DATA);
+        Refused.when(0 != seconds && (seconds < 120 || seconds > 86_400), RejectCode.INVALID_REFERENCE_DATA);
         if (seconds == limitSeconds)
         {
             return Answer.duplicate();

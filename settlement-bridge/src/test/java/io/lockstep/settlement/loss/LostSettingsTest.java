@@ -163,13 +163,13 @@ class LostSettingsTest
     {
         setUp(FeatureLevel.LATEST);
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
-        List.of(600, 60, 59).forEach((seconds) -> original.send(buffer, 0, new SetLagLimitEncoder()
+        List.of(600, 120, 119).forEach((seconds) -> original.send(buffer, 0, new SetLagLimitEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).maxLagSeconds(seconds).limit()));
         try (RestoreFixture restore = new RestoreFixture(directory, original, restored, 0))
         {
             assertEquals(List.of(), restore.apply(restore.recordAll()));
 
-            assertEquals(Map.of("lag", 60L), settings());
+            assertEquals(Map.of("lag", 120L), settings());
         }
     }
 

@@ -164,7 +164,7 @@ class SbeKeyTest extends NoOpListener
         assertEquals(400, metrics.value("lockstep_key_message_limit{key=\"" + name + "\",account=\"1001\"}"));
         assertTrue(exchange.ok(FixExchange.ADMIN, "GET", "/api/v1/admin/audit", "").contains("MessageLimitChanged"));
         assertTrue(exchange.signed(FixExchange.ADMIN, "POST", "/api/v1/admin/lag-limit", "maxLagSeconds=59").body()
-            .contains("60 to 86400"));
+            .contains("120 to 86400"));
         exchange.admin("lag-limit", "maxLagSeconds=600");
         Await.until("the limit is in the audit trail",
             () -> exchange.ok(FixExchange.ADMIN, "GET", "/api/v1/admin/audit", "").contains("LagLimitChanged"));
