@@ -74,7 +74,7 @@ final class CompactProjection implements Projection
 
     private static SinkHaltedException damaged(final String finding)
     {
-        return new SinkHaltedException(finding + "; delete a damaged row, and run settlement reset cql");
+        return new SinkHaltedException(finding + "; run settlement rebuild-db");
     }
 
     @Override
@@ -104,11 +104,12 @@ final class CompactProjection implements Projection
     private void resumeBefore(final long firstSeq)
     {
         long eventSeq = firstSeq - 1;
-        while (eventSeq > 0 && isSkipped.test(eventSeq))
+        boolean isWhole = builder.resume(eventSeq);
+        while (!isWhole && isSkipped.test(eventSeq))
         {
-            eventSeq--;
+            isWhole = builder.resume(--eventSeq);
         }
-        if (!builder.resume(eventSeq) && !mayExpire)
+        if (!isWhole && !mayExpire)
         {
             throw damaged("event_blocks lacks events of the window of event " + eventSeq);
         }

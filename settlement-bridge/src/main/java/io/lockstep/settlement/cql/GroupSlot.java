@@ -9,6 +9,7 @@ import io.lockstep.settlement.sink.SinkStatus.State;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 
@@ -79,6 +80,15 @@ final class GroupSlot
     long singlyUntil()
     {
         return progress.acknowledged().eventSeq() < singlyUntil ? singlyUntil : 0;
+    }
+
+    /**
+     * The skipped event that this group itself rejects, while it is written singly. Pages leave out no other, because
+     * a rewrite that had the event would cut them elsewhere.
+     */
+    Set<Long> ownSkippedSeqs()
+    {
+        return 0 == singlyUntil() || 0 == skippedSeq ? Set.of() : Set.of(skippedSeq);
     }
 
     void readCommands()

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * One thread that reads the events once for several groups of tables, and packs their rows into the same requests.
@@ -52,7 +53,7 @@ final class ProjectionPass implements BatchPipeline.Target
     private final Host host;
     private final List<GroupProgress> groups;
     private final List<Member> members = new ArrayList<>();
-    private final Set<Long> skippedSeqs;
+    private final Function<TableGroup, Set<Long>> skippedSeqs;
     private final boolean isLevel;
     private final long startSeq;
     private final long singlyUntil;
@@ -90,6 +91,7 @@ final class ProjectionPass implements BatchPipeline.Target
     /**
      * @param permits the runner whose in-flight limit this pass shares.
      * @param tables null if the groups' tables are not watched.
+     * @param skippedSeqs the events that each group leaves out.
      * @param singlyUntil events up to this one are written singly, to find the one that the store rejects.
      */
     ProjectionPass(
@@ -98,7 +100,7 @@ final class ProjectionPass implements BatchPipeline.Target
         final List<GroupProgress> groups,
         final StatementRunner permits,
         final TableWatcher tables,
-        final Set<Long> skippedSeqs,
+        final Function<TableGroup, Set<Long>> skippedSeqs,
         final long singlyUntil)
     {
         this.store = store;
@@ -277,9 +279,10 @@ final class ProjectionPass implements BatchPipeline.Target
             {
                 member.progress.begin(own.get(0));
             }
-            if (!skippedSeqs.isEmpty())
+            final Set<Long> skipped = skippedSeqs.apply(member.progress.group());
+            if (!skipped.isEmpty())
             {
-                own = own.stream().filter((event) -> !skippedSeqs.contains(event.eventSeq())).toList();
+                own = own.stream().filter((event) -> !skipped.contains(event.eventSeq())).toList();
             }
             if (!own.isEmpty())
             {

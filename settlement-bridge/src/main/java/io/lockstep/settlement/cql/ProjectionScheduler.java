@@ -2,6 +2,7 @@ package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.DriverException;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -526,6 +527,11 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             {
                 first.addAll(group.coverage(covered.eventSeq()));
             }
+            if (!rows.isEmpty() && !slot.isSuspect && TableGroup.COMPACT == group.group())
+            {
+                // A store node may have lost the row that the pass wrote, and an idle pass would never replace it.
+                own.add(RowMapper.progress(CompactLayout.PROGRESS_ID, covered.position(), label, Instant.now()));
+            }
             own.addAll(rows);
             onWritten.add(() -> group.onRecorded(covered, label));
         }
@@ -629,10 +635,11 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             final List<GroupSlot> joined = 0 != lead.singlyUntil() ? List.of(lead) : waiting.stream().filter((slot) ->
                 0 == slot.singlyUntil() && isLevel == slot.progress.phase().isLevel() &&
                 slot.progress.acknowledged().eventSeq() + closeEvents >= leadSeq).toList();
+            final Set<Long> ownSkippedSeqs = lead.ownSkippedSeqs();
             final ProjectionPass pass = new ProjectionPass(
                 store, this, joined.stream().map((slot) -> slot.progress).toList(),
-                lead.progress.phase().isFilling() ? backgroundPermits : levelPermits, tables, skippedSeqs,
-                lead.singlyUntil());
+                lead.progress.phase().isFilling() ? backgroundPermits : levelPermits, tables,
+                (group) -> TableGroup.COMPACT == group ? ownSkippedSeqs : skippedSeqs, lead.singlyUntil());
             joined.forEach((slot) -> slot.pass = pass);
             waiting.removeAll(joined);
             passes.add(pass);

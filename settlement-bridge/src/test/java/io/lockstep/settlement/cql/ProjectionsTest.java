@@ -1,6 +1,5 @@
 package io.lockstep.settlement.cql;
 
-import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
@@ -8,7 +7,6 @@ import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.store.CqlHistoryStore;
-import io.lockstep.projection.compact.CompactBuilder;
 import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.projection.compact.CompactRow;
@@ -28,7 +26,6 @@ import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkRunner;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.settlement.sink.SinkStatus.State;
-import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.Check;
@@ -48,7 +45,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -61,6 +57,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import static io.lockstep.settlement.cql.StoredCompactRows.compactRows;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -515,21 +512,42 @@ class ProjectionsTest
         }
         events = stream.events();
         use("halted_group");
-        try (Bridge bridge = new Bridge("a", 0))
+        try (Bridge bridge = new Bridge("a", 0, "cql.tables.keep", "compact"))
         {
+            bridge.order("cql.compact", Command.PAUSE, "it meets the event after the skip");
+            until(() -> State.PAUSED == bridge.group("compact").state());
             bridge.receive(500);
             until(() -> State.HALTED == bridge.status().state());
             assertEquals(badSeq, bridge.status().haltedEventSeq());
             assertTrue(bridge.status().error().startsWith("tables orders: event " + badSeq), bridge.status().error());
             bridge.receive(600);
             until(() -> 600 == progress("trades") && 600 == progress("ledger"));
-            assertEquals(badSeq - 1, progress("main"));
+            assertEquals(badSeq - 1, bridge.group("orders").eventSeq());
 
             bridge.order("cql", Command.SKIP, badSeq + " a bad order");
+            until(() -> 600 == bridge.group("orders").eventSeq());
+            bridge.order("cql.compact", Command.RESUME, "");
             bridge.settle(600);
             assertEquals(badSeq, number("SELECT event_seq FROM KS.skipped_events"));
             assertFalse(Files.exists(bridge.folder.resolve("cql.skip")));
             assertEquals(State.RUNNING, bridge.status().state());
+        }
+        compactRows(events).forEach((row) -> assertTrue(stored().has(row), row.key().toString()));
+        assertRewritesALostPositionOfThePages();
+    }
+
+    /** A crash of a store node leaves no tombstone. Nor does a truncation, after which the other rows are put back. */
+    private void assertRewritesALostPositionOfThePages() throws Exception
+    {
+        final String table = keyspace + ".settlement_progress";
+        final List<String> rows = store.admin().execute("SELECT JSON * FROM " + table).all().stream()
+            .map((row) -> row.getString(0)).filter((json) -> !json.contains("\"pages\"")).toList();
+        store.run("TRUNCATE " + table);
+        rows.forEach((json) -> store.run("INSERT INTO " + table + " JSON '" + json + "' USING TIMESTAMP 1"));
+        try (Bridge bridge = new Bridge("a", 0, "cql.tables.keep", "compact"))
+        {
+            bridge.settle(600);
+            until(() -> 600 == progress("pages"));
         }
     }
 
@@ -696,27 +714,9 @@ class ProjectionsTest
         }
     }
 
-    private List<CompactRow> compactRows(final List<SettlementEvent> some)
+    private StoredCompactRows stored()
     {
-        final CompactBuilder builder = new CompactBuilder((prefixes) -> List.of());
-        some.forEach((event) -> builder.add(event.bytes()));
-        return builder.take();
-    }
-
-    private void lose(final CompactRow row)
-    {
-        store.run("DELETE FROM " + keyspace + '.' + row.key().table().cqlName() + where(row.key()));
-    }
-
-    private static String where(final CompactKey key)
-    {
-        return " WHERE " + key.toString().replaceFirst(".* row ", "").replace(" ", " AND ");
-    }
-
-    private void put(final CompactKey key, final byte[] data)
-    {
-        store.run("UPDATE " + keyspace + '.' + key.table().cqlName() + " SET data = 0x" +
-            HexFormat.of().formatHex(data) + where(key));
+        return new StoredCompactRows(store, keyspace);
     }
 
     @Test
@@ -725,7 +725,6 @@ class ProjectionsTest
     {
         events = spreadTraffic();
         use("killed_compact");
-        final SettlementConfiguration configuration = store.direct(SecuredStore.BRIDGE, keyspace, COMPACT);
         int lastSeq = 0;
         for (final boolean areBlocksFirst : new boolean[]{true, false})
         {
@@ -735,15 +734,8 @@ class ProjectionsTest
                 bridge.settle(lastSeq);
             }
             // The next batch dies with only its blocks stored, or only its pages.
-            try (CqlSession session = CqlSessions.open(configuration))
-            {
-                final List<SettlementEvent> batch = events.subList(lastSeq, lastSeq + 500);
-                final List<Row> rows = Projection.of(TableGroup.COMPACT, configuration, KeyRange.ALL,
-                    new CqlRowReader(session, keyspace), (eventSeq) -> false, false).map(batch, Instant.MIN);
-                rows.removeIf((row) -> areBlocksFirst != (Table.EVENT_BLOCKS == row.table()));
-                new RowStatementBinder(session, configuration)
-                    .send(rows, Instant.now(), Instant.now(), session::execute);
-            }
+            stored().write(
+                events.subList(lastSeq, lastSeq + 500), (table) -> areBlocksFirst == (Table.EVENT_BLOCKS == table));
         }
         final AtomicInteger hits = new AtomicInteger();
         failPoints = (point) -> failIf(CqlSink.FailPoint.ROWS_DURABLE == point && hits.incrementAndGet() > 3);
@@ -754,6 +746,15 @@ class ProjectionsTest
             assertTrue(progress("trades") < 3_000, "it would vouch for balances that are held back");
         }
         failPoints = (point) -> {};
+        try (Bridge bridge = new Bridge("a", 0, COMPACT))
+        {
+            bridge.settle(4_000);
+        }
+        assertVerified(4_000, COMPACT);
+        // One table is restored from an old backup.
+        store.run("TRUNCATE " + keyspace + ".order_pages");
+        stored().write(events.subList(0, 777), Table.ORDER_PAGES::equals);
+        assertFalse(findings(4_000, COMPACT).isEmpty());
         try (Bridge bridge = new Bridge("a", 0, COMPACT))
         {
             bridge.settle(4_000);
@@ -771,16 +772,16 @@ class ProjectionsTest
         final CompactRow damaged = of.apply(CompactTable.ORDER_PAGES).get(0);
         final byte[] data = damaged.data().clone();
         data[data.length / 2]++;
-        put(damaged.key(), data);
+        stored().put(damaged.key(), data);
         final CompactRow missing = of.apply(CompactTable.ACCOUNT_PAGES).get(0);
-        lose(missing);
+        stored().lose(missing);
         // Without some events, a page begins at another trade, and has a sound checksum.
         final Set<CompactKey> keys = rows.stream().map(CompactRow::key).collect(Collectors.toSet());
         final CompactRow surplus =
             compactRows(events.stream().filter((event) -> 0 != event.eventSeq() % 3).toList()).stream()
             .filter((row) -> CompactTable.MARKET_PAGES == row.key().table() && !keys.contains(row.key()))
             .findFirst().orElseThrow();
-        put(surplus.key(), surplus.data());
+        stored().put(surplus.key(), surplus.data());
 
         assertEquals(
             List.of(missing.key() + " is missing", surplus.key() + " matches no event",
@@ -793,7 +794,7 @@ class ProjectionsTest
             assertEquals(503, assertThrows(
                 ApiException.class, () -> history.closedOrder(orderId, events.get(0).chainId())).httpStatus());
         }
-        lose(of.apply(CompactTable.EVENT_BLOCKS).get(2));
+        stored().lose(of.apply(CompactTable.EVENT_BLOCKS).get(2));
         assertTrue(findings(4_000, COMPACT).get(0).endsWith("event 256, as the nodes recorded it, is missing"));
     }
 }

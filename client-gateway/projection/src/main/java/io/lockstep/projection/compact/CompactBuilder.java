@@ -41,7 +41,7 @@ public final class CompactBuilder
     /**
      * Forgets all events, and continues after a stored one.
      *
-     * @return false if a block of that event's window is absent. The pages of that window then lack its events.
+     * @return false if that event, or a block of its window, is absent. The window's pages then lack those events.
      */
     public boolean resume(final long eventSeq)
     {
@@ -49,6 +49,7 @@ public final class CompactBuilder
         block.clear();
         isBlockChanged = false;
         isReplaying = true;
+        lastSeq = 0;
         try
         {
             return 0 == eventSeq || replay(eventSeq);
@@ -87,7 +88,7 @@ public final class CompactBuilder
             }
             rows.clear();
         }
-        return isWhole && last.get(0).eventSeq() >= eventSeq;
+        return isWhole && lastSeq == eventSeq;
     }
 
     /** Adds a later event. The array must not be changed afterwards. */
