@@ -72,7 +72,7 @@ public final class SettlementConfiguration
     private static final Setting<Path> JOURNAL_DIR =
         KEYS.addRequired("journal.dir", Rule.path(), "directory of the event journal, a cache that may be deleted");
     private static final Setting<Long> JOURNAL_MAX_BYTES = KEYS.add(
-        "journal.max.bytes", Rule.number(4L << 20, 1L << 40, "bytes"), Long.toString(8L << 30),
+        ChangedDefault.JOURNAL_LIMIT, Rule.number(4L << 20, 1L << 40, "bytes"),
         "size limit of the journal; a sink that is further behind reads from the nodes");
     private static final Setting<Path> LOSS_DIR = KEYS.addOptional(
         "loss.dir", Rule.path(), "losses, beside journal.dir",
@@ -150,7 +150,7 @@ public final class SettlementConfiguration
     private static final long COMPACT_INTERVAL_MS = 30_000;
     private static final String INTERVAL_BY_LAYOUT = "0, or " + COMPACT_INTERVAL_MS + " in the compact layout";
     private static final Setting<String> CQL_LAYOUT = KEYS.add(
-        "cql.layout", Rule.matching("wide or compact", Pattern.compile("wide|compact")), "wide",
+        ChangedDefault.CQL_LAYOUT, Rule.matching("wide or compact", Pattern.compile("wide|compact")),
         "whether order and ledger history are rows, or blocks and pages; must be equal on all bridges of a store");
     private static final Setting<String> CQL_TABLES_KEEP = KEYS.addOptional(
         "cql.tables.keep", Rule.matching("ledger, orders or compact, separated by commas",
@@ -235,7 +235,8 @@ public final class SettlementConfiguration
         }
         if (1 != cqlRanges())
         {
-            throw new SettingsException(CQL_RANGES.name() + ": must be 1 for the tables of the compact layout");
+            throw new SettingsException(CQL_RANGES.name() + ": must be 1 for the tables of the compact layout, not " +
+                cqlRanges() + "; shards need cql.layout=wide");
         }
         final long moneySeconds = cqlRetentionSeconds(RecordKind.MONEY);
         final long tradingSeconds = cqlRetentionSeconds(RecordKind.TRADING);

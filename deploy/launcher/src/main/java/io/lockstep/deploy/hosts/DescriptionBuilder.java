@@ -157,7 +157,7 @@ public final class DescriptionBuilder
         return this;
     }
 
-    /** An exchange with a past keeps its execution ids, whether an option or an edit names other defaults. */
+    /** An exchange with a past keeps its ids and its layout, whether an option or an edit names other defaults. */
     void carryOverDefaults(final ClusterDescription before, final Consumer<String> out)
     {
         if (!Objects.equals(values.get(Defaults.KEY), before.values().get(Defaults.KEY)))
@@ -166,7 +166,7 @@ public final class DescriptionBuilder
                 .changedTo(SetUpDefaults.fromStored(values).orElse(SetUpDefaults.IMPLIED).release());
             defaults(next);
             next.changesFrom(before.defaults()).forEach(out);
-            next.keptIdsNote("add: --set gateway.").ifPresent(out);
+            next.keptNotes((process) -> "add: --set " + process + ".").forEach(out);
         }
     }
 

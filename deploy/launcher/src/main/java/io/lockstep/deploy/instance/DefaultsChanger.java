@@ -50,7 +50,7 @@ public final class DefaultsChanger
         {
             instance.save(instance.settings(), next);
             next.changesFrom(earlier).forEach(out);
-            next.keptIdsNote("add to " + instance.ownSettings(Instance.GATEWAY) + ": ").ifPresent(out);
+            next.keptNotes((process) -> "add to " + instance.ownSettings(process) + ": ").forEach(out);
             out.accept("existing keys, the feature level and the limit on fills stay; status lists the unsafe ones");
         }
     }

@@ -9,12 +9,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import static io.lockstep.settings.ChangedDefault.CLUSTER_CREATION;
+import static io.lockstep.settings.ChangedDefault.CQL_LAYOUT;
 import static io.lockstep.settings.ChangedDefault.EXECUTION_IDS;
 
 /**
@@ -32,6 +33,10 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
         ChangedDefault.keys().stream().collect(Collectors.toMap((change) -> change, ChangedDefault::oldValue)),
         false);
 
+    /** The values that an exchange with a past keeps when it is given another release. */
+    private static final Map<ChangedDefault, String> REASONS_TO_KEEP = Map.of(
+        EXECUTION_IDS, "a switch renumbers all past reports",
+        CQL_LAYOUT, "a switch stops tables, and takes the steps of docs/operating/stores.md#layouts");
     private static final String KEPT_PREFIX = Defaults.KEY + ".kept.";
     private static final String HAS_RUN = Defaults.KEY + ".has.run";
 
@@ -91,17 +96,15 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
         return new SetUpDefaults(release, kept, true);
     }
 
-    /**
-     * The defaults of an exchange that has a past, after it is given a release. It keeps its execution ids, because
-     * they are computed from the events, so another scheme would renumber the reports that customers have stored.
-     */
+    /** The defaults of an exchange that has a past, after it is given a release. */
     public SetUpDefaults changedTo(final Defaults named)
     {
-        if (named == release && Set.of(EXECUTION_IDS).containsAll(kept.keySet()))
+        if (named == release && REASONS_TO_KEEP.keySet().containsAll(kept.keySet()))
         {
             return this;
         }
-        return new SetUpDefaults(named, Map.of(EXECUTION_IDS, valueOf(EXECUTION_IDS)), hasRun);
+        return new SetUpDefaults(named,
+            REASONS_TO_KEEP.keySet().stream().collect(Collectors.toMap((change) -> change, this::valueOf)), hasRun);
     }
 
     /** A line for each key whose value differs from the earlier one. */
@@ -113,16 +116,16 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
     }
 
     /**
-     * Says that the execution ids are not those of the release; empty if they are.
+     * A line for each value that has stayed although the release has another.
      *
-     * @param howToSet says how the operator sets a gateway's key, which follows it.
+     * @param howToSet says how the operator sets a key of a kind of process. The key follows it.
      */
-    public Optional<String> keptIdsNote(final String howToSet)
+    public List<String> keptNotes(final UnaryOperator<String> howToSet)
     {
-        final String ofRelease = EXECUTION_IDS.valueIn(release);
-        return Optional.of(valueOf(EXECUTION_IDS)).filter((ids) -> !ids.equals(ofRelease)).map((ids) ->
-            EXECUTION_IDS.key() + " stays " + ids + ", because a switch renumbers all past reports. To switch, " +
-            howToSet + EXECUTION_IDS.key() + "=" + ofRelease);
+        return REASONS_TO_KEEP.keySet().stream().sorted()
+            .filter((change) -> !valueOf(change).equals(change.valueIn(release)))
+            .map((change) -> change.key() + " stays " + valueOf(change) + ", because " + REASONS_TO_KEEP.get(change) +
+            ". To switch, " + howToSet.apply(change.process()) + change.key() + "=" + change.valueIn(release)).toList();
     }
 
     public String valueOf(final ChangedDefault change)

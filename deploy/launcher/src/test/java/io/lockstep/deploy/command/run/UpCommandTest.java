@@ -148,8 +148,9 @@ class UpCommandTest
         assertEquals("fix.contradictions changes from reject to ignore", said.get(0));
         assertEquals("ready.while.lagging changes from true to false", said.get(1));
         assertEquals("kafka.compression changes from lz4 to gzip", said.get(2));
-        assertEquals("start.creates.cluster changes from false to true", said.get(3));
-        assertTrue(said.get(4).startsWith("execution.ids stays event, because"), said.toString());
+        assertTrue(said.get(3).startsWith("journal.max.bytes changes from 8589934592 to "), said.toString());
+        assertEquals("start.creates.cluster changes from false to true", said.get(4));
+        assertTrue(said.get(5).startsWith("execution.ids stays event, because"), said.toString());
     }
 
     @Test
