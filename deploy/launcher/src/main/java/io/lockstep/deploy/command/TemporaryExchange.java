@@ -11,6 +11,7 @@ import io.lockstep.deploy.parts.StoreClaimer;
 import io.lockstep.deploy.process.CleanUpShutdownHook;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.settings.Defaults;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -29,6 +30,7 @@ public final class TemporaryExchange
 {
     private final SourceTree sources;
     private final Instance instance;
+    private Defaults defaults;
 
     /** @param instance must not exist yet. Any other files in its directory are deleted. */
     public TemporaryExchange(final SourceTree sources, final Instance instance)
@@ -51,6 +53,13 @@ public final class TemporaryExchange
             throw new ParameterException(spec.commandLine(), "--dir: " + dir + " is not empty and would be deleted " +
                 "afterwards; choose a new directory");
         }
+    }
+
+    /** @param named the release whose defaults apply, or null. */
+    public TemporaryExchange defaults(final Defaults named)
+    {
+        defaults = named;
+        return this;
     }
 
     /** The file that receives progress messages on the start and stop of processes. */
@@ -98,7 +107,7 @@ public final class TemporaryExchange
         boolean isWell = false;
         try
         {
-            exchange.setUp(settings);
+            exchange.setUp(settings, defaults);
             try
             {
                 isWell = action.test(exchange);

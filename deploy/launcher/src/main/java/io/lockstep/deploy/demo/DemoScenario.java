@@ -6,6 +6,7 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.settings.Defaults;
 import io.lockstep.tools.ApiKey;
 
 import java.util.Optional;
@@ -26,13 +27,17 @@ public final class DemoScenario
         this.exchange = exchange;
     }
 
-    /** Runs all steps. The exchange stays up, so that the caller can keep or stop it. */
-    public void run(final InstanceSettings settings, final OwnStores own)
+    /**
+     * Runs all steps. The exchange stays up, so that the caller can keep or stop it.
+     *
+     * @param defaults null for those of a set-up that names none.
+     */
+    public void run(final InstanceSettings settings, final Defaults defaults, final OwnStores own)
     {
         checks.step("Start " + (own.has(Instance.CASSANDRA) ? "" : "the CQL store, ") +
             (own.has(Instance.KAFKA) ? "" : "Kafka, ") + "three nodes, bridge and gateway", () ->
         {
-            exchange.setUp(settings);
+            exchange.setUp(settings, defaults);
             exchange.useStores(own);
             own.describe().forEach((store) -> checks.note("uses " + store));
             exchange.up(new TreeSet<>(instance.processNames()));

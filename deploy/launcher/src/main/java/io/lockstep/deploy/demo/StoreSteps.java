@@ -3,16 +3,22 @@ package io.lockstep.deploy.demo;
 import io.lockstep.deploy.demo.DemoStoreReader.Event;
 import io.lockstep.json.Json;
 import io.lockstep.sbe.event.TradeDecoder;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static io.lockstep.settings.ChangedDefault.CQL_LAYOUT;
 
 /** Demo steps that compare Kafka and the CQL tables with the engine's events. Single-threaded. */
 final class StoreSteps
 {
+    private static final int BLOCK_EVENTS = 128;
 
     private final DemoContext world;
     private final CheckReporter checks;
@@ -32,9 +38,16 @@ final class StoreSteps
             final List<Event> events = stores.topic("engine.outputs");
             checkSequence(events);
             checkTrades(stores, DemoStoreReader.trades(events), tradeCount);
-            checkOrders(stores);
-            checkLedger(stores, depositCount);
-            checkBalanceEvents(stores);
+            final List<Map<String, Object>> changes = balanceEvents(stores);
+            if (isCompact())
+            {
+                checkBlocks(stores, events.size());
+                checkLedger(stores, changes, depositCount);
+            }
+            else
+            {
+                checkWideTables(stores, changes.size(), tradeCount, depositCount);
+            }
         }
     }
 
@@ -78,23 +91,45 @@ final class StoreSteps
             checks.that("row of trade " + trade.tradeId() + " equals the engine's trade in all " + wanted.size() +
                 " fields", different.isEmpty(), different.toString());
         }
-        checks.equal("rows in user_trades", 2 * tradeCount,
-            stores.rows("SELECT trade_id FROM " + stores.keyspace() + ".user_trades").size());
     }
 
-    private void checkOrders(final DemoStoreReader stores)
+    private boolean isCompact()
     {
+        return CQL_LAYOUT.newValue().equals(world.instance().defaults().valueOf(CQL_LAYOUT));
+    }
+
+    /** Reads only each block's header, as docs/reference/compact-layout.md describes it. verify compares the rest. */
+    private void checkBlocks(final DemoStoreReader stores, final long lastSeq)
+    {
+        final Map<Long, Long> lastSeqByBlock = new TreeMap<>();
+        stores.rows("SELECT block, data FROM " + stores.keyspace() + ".event_blocks").forEach((row) ->
+            lastSeqByBlock.put((Long)row.get("block"),
+            ((ByteBuffer)row.get("data")).slice().order(ByteOrder.LITTLE_ENDIAN).getLong(1)));
+        final boolean isWhole = LongStream.rangeClosed(0, lastSeq / BLOCK_EVENTS).allMatch((block) ->
+            lastSeqByBlock.getOrDefault(block, 0L) >= Math.min(lastSeq, (block + 1) * BLOCK_EVENTS - 1));
+        checks.that("event_blocks holds events 1 to " + lastSeq, isWhole, lastSeqByBlock.toString());
+    }
+
+    private void checkWideTables(
+        final DemoStoreReader stores, final int changeCount, final int tradeCount, final int depositCount)
+    {
+        checks.equal("rows in user_trades", 2 * tradeCount,
+            stores.rows("SELECT trade_id FROM " + stores.keyspace() + ".user_trades").size());
         final Map<Object, Object> statusById = new TreeMap<>();
         stores.rows("SELECT order_id, client_order_id, status FROM " + stores.keyspace() + ".orders")
             .forEach((row) -> statusById.put(row.get("client_order_id"), row.get("status")));
         checks.equal("sell-1 in orders", "FILLED", statusById.get("sell-1"));
         checks.equal("buy-1 in orders", "FILLED", statusById.get("buy-1"));
+        final List<Map<String, Object>> ledger = stores.rows("SELECT * FROM " + stores.keyspace() + ".balance_ledger");
+        checkLedger(stores, ledger, depositCount);
+        checks.equal("records in balance.events, against ledger rows", ledger.size(), changeCount);
     }
 
-    private void checkLedger(final DemoStoreReader stores, final int depositCount)
+    private void checkLedger(
+        final DemoStoreReader stores, final List<Map<String, Object>> changes, final int depositCount)
     {
         final Map<String, TreeMap<Long, Map<String, Object>>> ledgers = new TreeMap<>();
-        for (final Map<String, Object> row : stores.rows("SELECT * FROM " + stores.keyspace() + ".balance_ledger"))
+        for (final Map<String, Object> row : changes)
         {
             final String ledger = row.get("user_id") + "/" + row.get("asset_id");
             ledgers.computeIfAbsent(ledger, (key) -> new TreeMap<>()).put((Long)row.get("version"), row);
@@ -136,21 +171,22 @@ final class StoreSteps
         }
     }
 
-    private void checkBalanceEvents(final DemoStoreReader stores)
+    /** Returns the records of balance.events, with the columns and types of balance_ledger. */
+    private List<Map<String, Object>> balanceEvents(final DemoStoreReader stores)
     {
-        final Set<String> seen = new HashSet<>();
-        int doubled = 0;
-        for (final Event event : stores.topic("balance.events"))
+        final Map<String, Map<String, Object>> changes = new HashMap<>();
+        final List<Event> records = stores.topic("balance.events");
+        for (final Event event : records)
         {
             final Map<String, Object> fields =
-                Json.asObject(Json.parse(new String(event.value(), StandardCharsets.UTF_8)));
-            if (!seen.add(fields.get("event_seq") + "/" + fields.get("leg")))
-            {
-                doubled++;
-            }
+                new HashMap<>(Json.asObject(Json.parse(new String(event.value(), StandardCharsets.UTF_8))));
+            Stream.of("delta_avail", "delta_frozen", "avail", "frozen")
+                .forEach((amount) -> fields.put(amount, Long.valueOf((String)fields.get(amount + "_raw"))));
+            fields.put("version", Json.number(fields.get("version")));
+            changes.put(fields.get("event_seq") + "/" + fields.get("leg"), fields);
         }
-        final int rows = stores.rows("SELECT version FROM " + stores.keyspace() + ".balance_ledger").size();
-        checks.equal("duplicate records in balance.events", 0, doubled);
-        checks.equal("records in balance.events, against ledger rows", rows, seen.size());
+        checks.equal("duplicate records in balance.events", 0, records.size() - changes.size());
+
+        return List.copyOf(changes.values());
     }
 }

@@ -61,7 +61,7 @@ public final class ChaosRunner implements IntSupplier
             return preset.runIsolated(spec.root().commandLine().getParseResult().originalArgs());
         }
 
-        final TemporaryExchange own = new TemporaryExchange(sources, instance);
+        final TemporaryExchange own = new TemporaryExchange(sources, instance).defaults(preset.defaults());
         progress.say("seed " + options.seed());
         progress.say("starting a temporary exchange; log: " + own.log());
         final Predicate<LocalExchange> action = (exchange) ->

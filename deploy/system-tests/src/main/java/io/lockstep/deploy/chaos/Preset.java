@@ -20,6 +20,7 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.settings.Defaults;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -87,6 +88,12 @@ abstract class Preset
         final PortLayout ports = options.ports().givenOrFree();
         return InstanceSettings.create(
             options.isIsolated() ? ports.inSubnet(TestNetwork.SUBNET) : ports, Profile.DURABLE);
+    }
+
+    /** Null for those of a set-up that names none. */
+    Defaults defaults()
+    {
+        return null;
     }
 
     /** False if the run calls launcher commands, which lock the instance themselves. */

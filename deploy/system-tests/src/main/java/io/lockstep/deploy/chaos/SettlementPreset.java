@@ -14,6 +14,7 @@ import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.parts.CdsArchives;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.settings.Defaults;
 import picocli.CommandLine.Model.CommandSpec;
 
 import java.util.List;
@@ -48,6 +49,12 @@ final class SettlementPreset extends Preset
     String reasonNotIsolated()
     {
         return "is not needed";
+    }
+
+    @Override
+    Defaults defaults()
+    {
+        return settlement.defaults();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.measure;
 
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.DefaultsOption;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.OwnStores;
@@ -53,16 +54,12 @@ public final class ChaosCommand extends BaseCommand
             description = "A round has 20 bridge kills, 3 Kafka faults, 3 database faults and a leader kill; every " +
                 "third also wipes journal, topics and keyspace. With a replicated store, a round has 6 replica " +
                 "faults and a bridge kill. Default: ${DEFAULT-VALUE}") final int rounds,
-        @Option(names = "--bridge-kills", paramLabel = "N", description = "Total bridge kills; overrides --rounds.")
-        final Integer bridgeKills,
-        @Option(names = "--kafka-faults", paramLabel = "N", description = "Total Kafka faults; overrides --rounds.")
-        final Integer kafkaFaults,
-        @Option(names = "--database-faults", paramLabel = "N",
-            description = "Total database faults; overrides --rounds.") final Integer databaseFaults,
+        @Mixin final FaultCounts counts,
         @Option(names = "--minutes", paramLabel = "N", defaultValue = "600", description = MINUTES) final long minutes,
         @Option(names = "--seed", paramLabel = "N", description = SEED) final Long seed,
         @Option(names = "--dir", paramLabel = "DIR", description = DIR + "chaos") final Path dir,
         @Option(names = "--stores", paramLabel = "FILE", description = STORES) final Path storesFile,
+        @Mixin final DefaultsOption defaults,
         @Mixin final PortOptions ports)
     {
         final StoreLayout stores = new StoreLayout(servers("--brokers", brokers), servers("--cql-nodes", cqlNodes));
@@ -70,7 +67,9 @@ public final class ChaosCommand extends BaseCommand
         {
             requireAtLeast(1, "--rounds", rounds);
         }
-        requireAtLeast(0, "--bridge-kills", bridgeKills);
+        final Integer kafkaFaults = counts.kafkaFaults;
+        final Integer databaseFaults = counts.databaseFaults;
+        requireAtLeast(0, "--bridge-kills", counts.bridgeKills);
         requireAtLeast(0, "--kafka-faults", kafkaFaults);
         requireAtLeast(0, "--database-faults", databaseFaults);
         final OwnStores own = OwnStores.read(storesFile).forOneRun("chaos");
@@ -79,8 +78,22 @@ public final class ChaosCommand extends BaseCommand
             "--kafka-faults: must be 0 on the brokers of --stores, not " + kafkaFaults);
         require(!own.has(Instance.CASSANDRA) || null == databaseFaults || 0 == databaseFaults,
             "--database-faults: must be 0 on the CQL store of --stores, not " + databaseFaults);
-        return run(new ChaosOptions(new ChaosOptions.Settlement(stores, rounds, bridgeKills, kafkaFaults,
-            databaseFaults), isShort, null, minutes, orRandom(seed), dir, false, ports, own));
+        return run(new ChaosOptions(new ChaosOptions.Settlement(stores, rounds, counts.bridgeKills, kafkaFaults,
+            databaseFaults, defaults.release()), isShort, null, minutes, orRandom(seed), dir, false, ports, own));
+    }
+
+    /** Each is null if not given. */
+    static final class FaultCounts
+    {
+        @Option(names = "--bridge-kills", paramLabel = "N", description = "Total bridge kills; overrides --rounds.")
+        private Integer bridgeKills;
+
+        @Option(names = "--kafka-faults", paramLabel = "N", description = "Total Kafka faults; overrides --rounds.")
+        private Integer kafkaFaults;
+
+        @Option(names = "--database-faults", paramLabel = "N",
+            description = "Total database faults; overrides --rounds.")
+        private Integer databaseFaults;
     }
 
     @Command(name = "cluster", mixinStandardHelpOptions = true, sortOptions = false,

@@ -3,6 +3,7 @@ package io.lockstep.deploy.command.measure;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.settings.Defaults;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -34,10 +35,10 @@ public record ChaosOptions(
     {
     }
 
-    /** A fault count is null if not given. */
+    /** A fault count or the defaults are null if not given. */
     public record Settlement(
-        StoreLayout stores, int rounds, Integer bridgeKills, Integer kafkaFaults, Integer databaseFaults)
-        implements Preset
+        StoreLayout stores, int rounds, Integer bridgeKills, Integer kafkaFaults, Integer databaseFaults,
+        Defaults defaults) implements Preset
     {
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.DefaultsOption;
 import io.lockstep.deploy.command.PortOptions;
 import io.lockstep.deploy.command.TemporaryExchange;
 import io.lockstep.deploy.demo.CheckReporter;
@@ -39,6 +40,9 @@ public final class DemoCommand extends BaseCommand implements Callable<Integer>
     @Option(names = "--profile", paramLabel = "durable|fast", defaultValue = "durable",
         description = "Whether the nodes fsync their log; see up. Default: ${DEFAULT-VALUE}")
     private Profile profile;
+
+    @Mixin
+    private DefaultsOption defaults;
 
     @Mixin
     private PortOptions ports;
@@ -124,7 +128,7 @@ public final class DemoCommand extends BaseCommand implements Callable<Integer>
         final CheckReporter checks, final Instance instance, final LocalExchange exchange, final OwnStores stores)
     {
         final InstanceSettings settings = InstanceSettings.create(ports.givenOrFree(), profile);
-        new DemoScenario(checks, instance, exchange).run(settings, stores);
+        new DemoScenario(checks, instance, exchange).run(settings, defaults.release(), stores);
         if (!keep && instance.exists())
         {
             checks.step("Stop all processes", () ->
