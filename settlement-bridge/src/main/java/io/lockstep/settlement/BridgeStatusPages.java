@@ -108,6 +108,8 @@ final class BridgeStatusPages
                 if (SinkStatus.NO_TRADES != sink.status().tradesEventSeq())
                 {
                     generator.writeNumberField("tradesEventSeq", sink.status().tradesEventSeq());
+                    generator.writeNumberField(
+                        "takenEventSeq", Math.max(null == held ? 0 : held.eventSeq(), sink.status().takenEventSeq()));
                 }
                 generator.writeNumberField("ageMs", ageMs(sink.status(), position));
                 generator.writeStringField("state", sink.status().state().name());

@@ -86,7 +86,9 @@ final class LagSampler
         if (hasBridge())
         {
             bridge.read();
-            final long storedEventSeq = Math.min(bridge.number("kafka", EVENT_SEQ), bridge.number("cql", EVENT_SEQ));
+            // Rows that wait for their interval are no backlog. Their sawtooth would pass for a lag that grows.
+            final long cqlEventSeq = Math.max(bridge.number("cql", EVENT_SEQ), bridge.number("cql", "takenEventSeq"));
+            final long storedEventSeq = Math.min(bridge.number("kafka", EVENT_SEQ), cqlEventSeq);
             lagsNs.put("bridge", timeline.lagNs(storedEventSeq, bridge.askedNs()));
         }
         return lagsNs;
