@@ -13,50 +13,53 @@ import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 
 /**
  * Reads a closed order's place in a chain from the events, if neither the core, the read model nor the store can tell.
- * It reads only when asked, and continues where it has stopped, so a gateway reads each event once at most. It runs on
+ * It starts only when asked, and continues where it has stopped, so a gateway reads each event once at most. It runs on
  * its own thread, at half a core at most. Thread-safe.
  */
 final class ChainRoleReader implements AutoCloseable
 {
-    /** After the events were found to be gone, they are not asked for again for this long. */
+    /** Requests wait only this long from the start of a run, because a FIX session's cancels queue behind them. */
+    static final long WAIT_NS = TimeUnit.SECONDS.toNanos(1);
+    /** The events count as gone if a node rejects their replay, and no other supplies one for this long. */
+    static final long GONE_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
     static final long RETRY_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChainRoleReader.class);
-    private static final int MAX_WAITING = 256;
     private static final int EVENT_LIMIT = 1_024;
     private static final long PROGRESS_STEP = 5_000_000;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final BiFunction<Checkpoint, EventHandler, EventFeed> tails;
     private final NanoClock clock;
-    private final long timeoutNs;
     private final ChainRoleProjection roles = new ChainRoleProjection();
-    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-        0, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_WAITING),
-        (task) -> Threads.daemon("chain-reader", task));
-    private long readEventSeq;
+    private final List<Request> waiting = new ArrayList<>();
+    /** Null between runs. */
+    private Thread thread;
+    private long startNs;
+    private long targetEventSeq;
+    private boolean areEventsGone;
     private long position;
     private long chainHash;
-    private long retryNs;
+    private volatile long readEventSeq;
+    private volatile boolean isClosed;
 
-    /** @param timeoutNs after this a request is busy. The reading goes on, so that a repeat finds its answer. */
-    ChainRoleReader(
-        final BiFunction<Checkpoint, EventHandler, EventFeed> tails, final NanoClock clock, final long timeoutNs)
+    private record Request(OrderInfo order, long lastEventSeq, CompletableFuture<ChainRole> role)
+    {
+    }
+
+    ChainRoleReader(final BiFunction<Checkpoint, EventHandler, EventFeed> tails, final NanoClock clock)
     {
         this.tails = tails;
         this.clock = clock;
-        this.timeoutNs = timeoutNs;
-        retryNs = clock.nanoTime();
     }
 
     /**
@@ -64,79 +67,125 @@ final class ChainRoleReader implements AutoCloseable
      *
      * @param lastEventSeq ends a command, and the order has closed by then.
      */
-    CompletableFuture<ChainRole> read(final OrderInfo closed, final long lastEventSeq)
+    synchronized CompletableFuture<ChainRole> read(final OrderInfo closed, final long lastEventSeq)
     {
-        final CompletableFuture<ChainRole> role = new CompletableFuture<>();
-        final Runnable timeOut = () -> role.completeExceptionally(ApiErrors.busy(
-            "order " + closed.orderId() + " is being looked up in the recorded events; repeat the request"));
-        try
+        final Request request = new Request(closed, lastEventSeq, new CompletableFuture<>());
+        if (!isDecided(request) && !isClosed)
         {
-            executor.execute(() -> complete(role, closed, lastEventSeq, timeOut));
-            CompletableFuture.delayedExecutor(timeoutNs, TimeUnit.NANOSECONDS, Runnable::run).execute(timeOut);
+            targetEventSeq = Math.max(targetEventSeq, lastEventSeq);
+            if (null == thread && (!areEventsGone || clock.nanoTime() - startNs >= RETRY_INTERVAL_NS))
+            {
+                startNs = clock.nanoTime();
+                thread = Threads.daemon("chain-reader", this::run);
+                thread.start();
+            }
         }
-        catch (final RejectedExecutionException ex)
+        final Runnable answer = answerOf(request);
+        if (null == answer)
         {
-            timeOut.run();
+            waiting.add(request);
         }
-        return role;
+        else
+        {
+            answer.run();
+        }
+        return request.role();
     }
 
-    private void complete(
-        final CompletableFuture<ChainRole> role, final OrderInfo closed, final long lastEventSeq, final Runnable busy)
+    private boolean isDecided(final Request request)
     {
-        try
+        return readEventSeq >= request.lastEventSeq() || ChainRole.UNKNOWN != roles.roleOf(request.order());
+    }
+
+    /** Returns null while the request must wait. */
+    private Runnable answerOf(final Request request)
+    {
+        if (areEventsGone || isDecided(request))
         {
-            if (needsMore(closed, lastEventSeq) && clock.nanoTime() - retryNs >= 0)
+            final ChainRole role = roles.roleOf(request.order());
+            return () -> request.role().complete(role);
+        }
+        if (null != thread && clock.nanoTime() - startNs < WAIT_NS)
+        {
+            return null;
+        }
+        return () -> request.role().completeExceptionally(ApiErrors.busy(
+            "order " + request.order().orderId() + " is being looked up in the recorded events; repeat the request"));
+    }
+
+    /** The futures complete outside the lock, because their dependents write replies. */
+    private void answerWaiting()
+    {
+        final List<Runnable> answers = new ArrayList<>();
+        synchronized (this)
+        {
+            waiting.removeIf((request) ->
             {
-                readUntilKnown(closed, lastEventSeq);
-            }
-            if (!executor.isShutdown())
-            {
-                role.complete(roles.roleOf(closed));
-            }
+                final Runnable answer = answerOf(request);
+                return null != answer && answers.add(answer);
+            });
+        }
+        answers.forEach(Runnable::run);
+    }
+
+    private void run()
+    {
+        try (EventFeed tail = tails.apply(new Checkpoint(readEventSeq, position, chainHash), this::onEvent))
+        {
+            readAll(tail);
         }
         catch (final TailHaltedException ex)
         {
             LOGGER.warn("cannot read the chains of old orders; events.archive.dir may have them: {}", ex.getMessage());
-            retryNs = clock.nanoTime() + RETRY_INTERVAL_NS;
-            role.complete(ChainRole.UNKNOWN);
+            end(true);
         }
         catch (final RuntimeException ex)
         {
             LOGGER.warn("cannot read the chains of old orders after event {} yet", readEventSeq, ex);
+            end(false);
         }
-        if (!role.isDone())
-        {
-            busy.run();
-        }
+        answerWaiting();
     }
 
-    private boolean needsMore(final OrderInfo closed, final long lastEventSeq)
+    private void readAll(final EventFeed tail)
     {
-        // A read that stops inside a command leaves every role undecided.
-        return ChainRole.UNKNOWN == roles.roleOf(closed) &&
-            (readEventSeq < lastEventSeq || !roles.isAtCommandBoundary());
-    }
-
-    private void readUntilKnown(final OrderInfo closed, final long lastEventSeq)
-    {
-        final EventFeed tail = tails.apply(new Checkpoint(readEventSeq, position, chainHash), this::onEvent);
-        try
+        long progressNs = clock.nanoTime();
+        while (!tryEnd())
         {
-            while (!executor.isShutdown() && needsMore(closed, lastEventSeq))
+            final long beginNs = clock.nanoTime();
+            final long beginEventSeq = readEventSeq;
+            final int work = tail.poll(EVENT_LIMIT);
+            progressNs = beginEventSeq == readEventSeq ? progressNs : beginNs;
+            // The tail itself halts only after half a minute, and never while a node is unreachable.
+            if (beginNs - progressNs >= GONE_AFTER_NS && null != tail.refusal())
             {
-                final long beginNs = clock.nanoTime();
-                final int work = tail.poll(roles.isAtCommandBoundary() ? EVENT_LIMIT : 1);
-                LockSupport.parkNanos(0 == work ? PAUSE_NS : clock.nanoTime() - beginNs);
+                throw new TailHaltedException(tail.refusal());
             }
-        }
-        finally
-        {
-            tail.close();
+            answerWaiting();
+            LockSupport.parkNanos(0 == work ? PAUSE_NS : clock.nanoTime() - beginNs);
         }
     }
 
-    private void onEvent(
+    private synchronized boolean tryEnd()
+    {
+        if (!isClosed && readEventSeq < targetEventSeq)
+        {
+            return false;
+        }
+        end(false);
+        return true;
+    }
+
+    private synchronized void end(final boolean isGone)
+    {
+        if (Thread.currentThread() == thread)
+        {
+            areEventsGone |= isGone;
+            thread = null;
+        }
+    }
+
+    private synchronized void onEvent(
         final DirectBuffer buffer,
         final int offset,
         final int length,
@@ -148,9 +197,10 @@ final class ChainRoleReader implements AutoCloseable
         readEventSeq = eventSeq;
         position = endPosition;
         chainHash = eventHash;
+        areEventsGone = false;
         if (0 == eventSeq % PROGRESS_STEP)
         {
-            LOGGER.info("read {} events for the chains of orders that closed below feature level 9", eventSeq);
+            LOGGER.info("read {} of {} events for the chains of old orders", eventSeq, targetEventSeq);
         }
     }
 
@@ -158,7 +208,15 @@ final class ChainRoleReader implements AutoCloseable
     @Override
     public void close()
     {
-        executor.shutdown();
-        Threads.awaitTermination(executor, timeoutNs, TimeUnit.NANOSECONDS);
+        final Thread running;
+        synchronized (this)
+        {
+            isClosed = true;
+            running = thread;
+        }
+        if (null != running)
+        {
+            Threads.join(running);
+        }
     }
 }

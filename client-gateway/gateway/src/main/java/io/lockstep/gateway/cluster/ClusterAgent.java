@@ -52,7 +52,6 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     /** How long any command waits for the check of a new leader, which usually takes a fraction of that. */
     private static final long CHECK_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long CHAIN_READ_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long ADMIN_ORDERING_KEY = Long.MIN_VALUE;
     private static final long HALT_ORDERING_KEY = Long.MIN_VALUE + 1;
     private static final long ALIVE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -111,7 +110,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         this.concurrencyLimit = new AdaptiveConcurrencyLimit(maxInFlight, maxWaitNs);
         this.admission = new AdmissionControl(maxInFlight, concurrencyLimit);
         this.reads = new ReadScheduler(feed, admission, readTimeoutNs, clock);
-        this.chainRoles = new ChainRoleReader(feed::openTail, clock, CHAIN_READ_TIMEOUT_NS);
+        this.chainRoles = new ChainRoleReader(feed::openTail, clock);
         this.sendTimeoutNs = sendTimeoutNs;
         this.readTimeoutNs = readTimeoutNs;
         this.clock = clock;

@@ -171,6 +171,12 @@ public final class ClusterConnection implements AutoCloseable
         }
 
         @Override
+        public String refusal()
+        {
+            return tail.refusal();
+        }
+
+        @Override
         public void close()
         {
             tail.close();

@@ -29,6 +29,12 @@ interface EventFeed extends AutoCloseable
         return false;
     }
 
+    /** As {@link io.lockstep.client.EventTail#refusal}. */
+    default String refusal()
+    {
+        return null;
+    }
+
     /** Called between commands, while the model is up to date. */
     default int onCycle(final long nowNs)
     {

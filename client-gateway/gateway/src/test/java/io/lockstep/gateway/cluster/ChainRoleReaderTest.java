@@ -9,22 +9,27 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.order.ChainRole;
+import io.lockstep.testing.Await;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ChainRoleReaderTest
 {
@@ -35,10 +40,12 @@ class ChainRoleReaderTest
     /** The event after which each tail began. */
     private final List<Long> starts = new CopyOnWriteArrayList<>();
     private final CachedNanoClock clock = new CachedNanoClock();
-    private ChainRoleReader reader = new ChainRoleReader(this::tail, clock, TimeUnit.MINUTES.toNanos(1));
+    private final AtomicInteger closedCount = new AtomicInteger();
+    private final ChainRoleReader reader = new ChainRoleReader(this::tail, clock);
     private long firstReplacementSeq;
     private volatile RuntimeException failure;
-    private volatile boolean isStalled;
+    private volatile String refusal;
+    private volatile long suppliedSeq = Long.MAX_VALUE;
 
     @BeforeEach
     void record()
@@ -64,25 +71,57 @@ class ChainRoleReaderTest
     }
 
     @Test
-    void shouldReadOnlyAsFarAsNeededAndEachEventOnce()
+    void shouldReadEachEventOnce()
     {
-        assertEquals(ChainRole.FIRST, read(1).join());
+        assertEquals(ChainRole.FIRST, reader.read(model.order(1), firstReplacementSeq).join());
+        Await.until("the first run ends", () -> 1 == closedCount.get());
         assertEquals(ChainRole.NONE, read(3).join());
-        assertEquals(ChainRole.FIRST, read(1).join());
+        assertEquals(ChainRole.FIRST, read(1).getNow(null));
 
         assertEquals(List.of(0L, firstReplacementSeq), starts);
     }
 
     @Test
-    void shouldAskForEventsThatAreGoneOnceAMinute()
+    void shouldMakeRequestsWaitOnlyAtTheStartOfALongRun()
     {
-        failure = new TailHaltedException("deleted");
-        assertEquals(ChainRole.UNKNOWN, read(3).join());
-        failure = null;
-        assertEquals(ChainRole.UNKNOWN, read(3).join());
+        suppliedSeq = firstReplacementSeq;
+        final CompletableFuture<ChainRole> late = read(3);
+        assertEquals(ChainRole.FIRST, read(1).join());
+        assertFalse(late.isDone());
 
+        clock.advance(ChainRoleReader.WAIT_NS);
+        assertBusy(late);
+        assertTrue(read(3).isCompletedExceptionally());
+        assertEquals(ChainRole.FIRST, read(1).getNow(null));
+
+        suppliedSeq = Long.MAX_VALUE;
+        awaitRole(ChainRole.NONE);
+        assertEquals(List.of(0L), starts);
+    }
+
+    /** A real tail does not halt while a node is unreachable. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldAnswerAtOnceWhileTheEventsAreGoneAndRetryInTheBackground(final boolean halts)
+    {
+        suppliedSeq = 0;
+        failure = halts ? new TailHaltedException("deleted") : null;
+        refusal = "deleted";
+        read(3);
+        Await.until("the events count as gone", () ->
+        {
+            clock.advance(closedCount.get() > 0 ? 0 : ChainRoleReader.WAIT_NS);
+            return closedCount.get() > 0;
+        });
+        awaitRole(ChainRole.UNKNOWN);
+        assertEquals(List.of(0L), starts);
+
+        failure = null;
+        refusal = null;
         clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
-        assertEquals(ChainRole.NONE, read(3).join());
+        assertEquals(ChainRole.UNKNOWN, read(3).getNow(null));
+        suppliedSeq = Long.MAX_VALUE;
+        awaitRole(ChainRole.NONE);
     }
 
     @Test
@@ -92,24 +131,12 @@ class ChainRoleReaderTest
         assertBusy(read(3));
 
         failure = null;
-        assertEquals(ChainRole.NONE, read(3).join());
+        awaitRole(ChainRole.NONE);
     }
 
-    @Test
-    void shouldBeBusyWhileTheEventsTakeTooLongAndGoOnReading()
+    private void awaitRole(final ChainRole role)
     {
-        reader = new ChainRoleReader(this::tail, clock, TimeUnit.MILLISECONDS.toNanos(20));
-        isStalled = true;
-        assertBusy(read(3));
-
-        isStalled = false;
-        ChainRole role = null;
-        while (null == role)
-        {
-            role = read(3).exceptionally((busy) -> null).join();
-        }
-        assertEquals(ChainRole.NONE, role);
-        assertEquals(List.of(0L), starts);
+        Await.until("order 3 is " + role, () -> role == read(3).exceptionally((busy) -> null).join());
     }
 
     private static void assertBusy(final CompletableFuture<ChainRole> role)
@@ -138,7 +165,7 @@ class ChainRoleReaderTest
                 {
                     throw failure;
                 }
-                if (isStalled)
+                if (next >= suppliedSeq)
                 {
                     return 0;
                 }
@@ -148,8 +175,15 @@ class ChainRoleReaderTest
             }
 
             @Override
+            public String refusal()
+            {
+                return refusal;
+            }
+
+            @Override
             public void close()
             {
+                closedCount.incrementAndGet();
             }
         };
     }

@@ -37,7 +37,6 @@ public final class ChainRoleProjection
     /** Of the current command. Either may come first. */
     private long replacedOrderId = OrderInfo.NONE;
     private long chainOrderId = OrderInfo.NONE;
-    private boolean isAtCommandBoundary = true;
 
     public void apply(final DirectBuffer buffer, final int offset)
     {
@@ -55,8 +54,7 @@ public final class ChainRoleProjection
             case TradeDecoder.TEMPLATE_ID -> onTrade(view.trade());
             default -> view.requireKnownOrSkippable();
         }
-        isAtCommandBoundary = 0 != view.header().lastOfCommand();
-        if (isAtCommandBoundary)
+        if (0 != view.header().lastOfCommand())
         {
             onCommandEnd();
         }
@@ -66,7 +64,7 @@ public final class ChainRoleProjection
     public ChainRole roleOf(final OrderInfo closed)
     {
         final long orderId = closed.orderId();
-        if (!isAtCommandBoundary || orderId > highestOrderId)
+        if (orderId > highestOrderId || orderId == replacedOrderId)
         {
             return ChainRole.UNKNOWN;
         }
@@ -75,11 +73,6 @@ public final class ChainRoleProjection
         final ChainRole ofOpen = openRoles.getOrDefault(orderId, mayBeFirst ? ChainRole.UNKNOWN : ChainRole.NONE);
 
         return closedRoles.getOrDefault(orderId, ofOpen);
-    }
-
-    public boolean isAtCommandBoundary()
-    {
-        return isAtCommandBoundary;
     }
 
     /** The orders that it holds. */

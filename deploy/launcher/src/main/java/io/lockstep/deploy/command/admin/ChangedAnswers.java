@@ -28,9 +28,7 @@ final class ChangedAnswers
         new Change(8, "FIX: a signed Logon that was used is also rejected by another gateway, or after a restart"),
         new Change(8, "a MARKET, FOK or stop order with DECREMENT is placed, and not rejected"),
         new Change(8, "a change of a market no longer rounds the last price, the reference price and the best " +
-        "prices of trailing stops"),
-        new Change(9, "FIX: while no CQL store answers, a query of an old chain is rejected. Below, it may " +
-        "get the status and fills of one order of the chain"));
+        "prices of trailing stops"));
 
     private ChangedAnswers()
     {
