@@ -13,6 +13,7 @@ import io.lockstep.projection.compact.CompactTable;
 import io.lockstep.projection.compact.DamagedRowException;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.settlement.sink.SinkHaltedException;
+import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
 
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -145,6 +147,33 @@ final class CompactProjection implements Projection
                 .set("counterparty_user_id", RowBatch.optional(leg.counterpartyAccountId(), LedgerLeg.NO_ACCOUNT))
                 .set("note", leg.note().isEmpty() ? null : leg.note())
                 .set("created_at", transfers.time());
+        }
+    }
+
+    /**
+     * Halts a fill of the pages that stops the wide tables, if the operator has not named the layout, or if neither
+     * layout would have the new events.
+     *
+     * @param isNewLayout false if the operator has requested the fill.
+     */
+    static void requireSafeFill(
+        final ShardStore store, final boolean isNewLayout, final SinkPosition main, final FillRequests fills)
+        throws InterruptedException
+    {
+        final Set<TableGroup> omitted = store.configuration().cqlOmittedGroups();
+        if (0 == main.eventSeq())
+        {
+            return;
+        }
+        if (isNewLayout && store.configuration().isCqlLayoutCompact() && !store.configuration().isCqlLayoutNamed())
+        {
+            throw new SinkHaltedException("the store has the wide layout, but the defaults imply the compact one: " +
+                "set cql.layout=wide and restart the bridge, or see docs/operating/stores.md#layouts for a change");
+        }
+        if (null != store.feed() && omitted.contains(TableGroup.ORDERS) && !fills.hasFirstEvent(main.chainId()))
+        {
+            throw new SinkHaltedException("the compact layout is filled from event 1, which is not available: " +
+                "set cql.tables.keep=orders,ledger and restart the bridge, or resume once the nodes have it");
         }
     }
 

@@ -140,7 +140,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
                 toFill.contains(group) || null != trades && !isOmitted && isOfNewLayout(own, progress, main);
             if (isToFill && TableGroup.COMPACT == group)
             {
-                requireSomeHistoryWritten(main);
+                CompactProjection.requireSafeFill(store, !toFill.contains(group), main, fills);
             }
             if (null != trades && 0 != main.chainId() && (isOmitted || isToFill))
             {
@@ -188,17 +188,6 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         }
         return TableGroup.COMPACT == own.group() ||
             isWideAfterCompact && (isWritten(TableGroup.COMPACT) || fills.hasFirstEvent(main.chainId()));
-    }
-
-    /** If the pages could not be filled and the wide tables stopped, neither layout would have the new events. */
-    private void requireSomeHistoryWritten(final SinkPosition main) throws InterruptedException
-    {
-        if (0 != main.eventSeq() && null != store.feed() && !isWritten(TableGroup.ORDERS) &&
-            !fills.hasFirstEvent(main.chainId()))
-        {
-            throw new SinkHaltedException("the compact layout is filled from event 1, which is not available: " +
-                "set cql.tables.keep=orders,ledger and restart the bridge, or resume once the nodes have it");
-        }
     }
 
     private boolean isWritten(final TableGroup group)

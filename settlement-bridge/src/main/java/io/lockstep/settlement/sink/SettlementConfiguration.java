@@ -531,6 +531,12 @@ public final class SettlementConfiguration
         return "compact".equals(values.get(CQL_LAYOUT));
     }
 
+    /** Returns false if the layout only follows from the defaults. */
+    public boolean isCqlLayoutNamed()
+    {
+        return values.isSet(CQL_LAYOUT);
+    }
+
     /** Returns the only groups that this bridge writes, or none if it is a candidate for all tables. */
     public Set<TableGroup> cqlOwnGroups()
     {

@@ -653,10 +653,11 @@ class ProjectionsTest
             number("SELECT event_seq FROM KS.history_progress WHERE id = 'compact'")));
         final HistoryAnswers before = answers(1_000, 1);
         store.run("CREATE TABLE " + keyspace + ".transfers (id int PRIMARY KEY)");
-        assertCompactHalts("has a table transfers");
+        assertHalts("has a table transfers", COMPACT);
         store.run("DROP TABLE " + keyspace + ".transfers");
+        assertHalts("set cql.layout=wide", "defaults", "0.8");
         deletedSeq = 500;
-        assertCompactHalts("event 1, which is not available");
+        assertHalts("event 1, which is not available", COMPACT);
         deletedSeq = 0;
 
         final String[] both = {"cql.layout", "compact", "cql.tables.keep", "orders,ledger"};
@@ -701,13 +702,13 @@ class ProjectionsTest
         // A rebuild by release 0.7.0 drops the positions, and leaves the blocks.
         store.run("TRUNCATE " + keyspace + ".settlement_progress");
         store.run("TRUNCATE " + keyspace + ".history_progress");
-        assertCompactHalts("before a rebuild");
+        assertHalts("before a rebuild", COMPACT);
     }
 
-    private void assertCompactHalts(final String reason) throws Exception
+    private void assertHalts(final String reason, final String... settings) throws Exception
     {
         try (EventJournal journal = EventJournal.open(Files.createTempDirectory(directory, "journal"));
-            CqlSink sink = new CqlSink(store.direct(SecuredStore.BRIDGE, keyspace, COMPACT), new SinkStatus(), "a"))
+            CqlSink sink = new CqlSink(store.direct(SecuredStore.BRIDGE, keyspace, settings), new SinkStatus(), "a"))
         {
             sink.rereadFrom(new EventFeed(journal, new Nodes(), (damage) -> {}));
             assertTrue(assertThrows(SinkHaltedException.class, sink::open).getMessage().contains(reason), reason);
