@@ -153,11 +153,9 @@ final class CompactProjection implements Projection
     /**
      * Halts a fill of the pages that stops the wide tables, if the operator has not named the layout, or if neither
      * layout would have the new events.
-     *
-     * @param isNewLayout false if the operator has requested the fill.
      */
     static void requireSafeFill(
-        final ShardStore store, final boolean isNewLayout, final SinkPosition main, final FillRequests fills)
+        final ShardStore store, final StoreProgress progress, final SinkPosition main, final FillRequests fills)
         throws InterruptedException
     {
         final Set<TableGroup> omitted = store.configuration().cqlOmittedGroups();
@@ -165,7 +163,9 @@ final class CompactProjection implements Projection
         {
             return;
         }
-        if (isNewLayout && store.configuration().isCqlLayoutCompact() && !store.configuration().isCqlLayoutNamed())
+        final boolean stopsTables = Stream.of(TableGroup.ORDERS, TableGroup.LEDGER).anyMatch((group) ->
+            omitted.contains(group) && !CoverageTracker.wasOmitted(group, progress, main.eventSeq()));
+        if (stopsTables && store.configuration().isCqlLayoutCompact() && !store.configuration().isCqlLayoutNamed())
         {
             throw new SinkHaltedException("the store has the wide layout, but the defaults imply the compact one: " +
                 "set cql.layout=wide and restart the bridge, or see docs/operating/stores.md#layouts for a change");

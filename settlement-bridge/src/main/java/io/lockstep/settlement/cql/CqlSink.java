@@ -240,7 +240,7 @@ public final class CqlSink implements EventSink
         }
         final LeaseTable.Writer writer =
             new CqlLeaseTable(session, configuration.cqlKeyspace()).peek(range.rowId(MAIN));
-        otherWriter = writer.isNobody() ? CqlWriterLease.NOBODY : writer.owner();
+        otherWriter = writer.isFree() ? CqlWriterLease.NO_OWNER : writer.owner();
         final StoreProgress progress = readProgress();
         if (null == projections)
         {

@@ -32,7 +32,7 @@ final class CqlWriterLease
     /** A claim that loses a race finds the winner at its next read, so many rejects mean a fault of the store. */
     private static final int MAX_CLAIMS = 10;
     private static final long REJECTED = -1;
-    static final String NOBODY = "nobody";
+    static final String NO_OWNER = "nobody";
     /** Key suffix of the row in which a shard's preferred bridge requests it back. */
     private static final String ASKED = " asked";
 
@@ -100,11 +100,11 @@ final class CqlWriterLease
         for (int claims = 0; claims < MAX_CLAIMS; claims++)
         {
             final Writer current = rows.read(id);
-            final boolean isFree = current.isNobody();
+            final boolean isFree = current.isFree();
             if (!owner.equals(current.owner()) && !(isFree && isOwn) && !hasExpired(current.epoch()))
             {
                 ask();
-                return isFree ? NOBODY : current.owner();
+                return isFree ? NO_OWNER : current.owner();
             }
             if (claim(current))
             {
@@ -134,7 +134,7 @@ final class CqlWriterLease
     /** Returns the holder's name, or null if the lease is free or has expired. The lease stays as it is. */
     synchronized String liveHolder(final Writer current)
     {
-        return current.isNobody() || hasExpired(current.epoch()) ? null : current.owner();
+        return current.isFree() || hasExpired(current.epoch()) ? null : current.owner();
     }
 
     private boolean hasExpired(final long currentEpoch)

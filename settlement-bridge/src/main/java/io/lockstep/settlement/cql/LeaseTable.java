@@ -16,7 +16,7 @@ interface LeaseTable
      */
     record Writer(long epoch, String owner)
     {
-        boolean isNobody()
+        boolean isFree()
         {
             return owner.isEmpty();
         }

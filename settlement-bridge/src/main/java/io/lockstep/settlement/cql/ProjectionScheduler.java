@@ -140,7 +140,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
                 toFill.contains(group) || null != trades && !isOmitted && isOfNewLayout(own, progress, main);
             if (isToFill && TableGroup.COMPACT == group)
             {
-                CompactProjection.requireSafeFill(store, !toFill.contains(group), main, fills);
+                CompactProjection.requireSafeFill(store, progress, main, fills);
             }
             if (null != trades && 0 != main.chainId() && (isOmitted || isToFill))
             {
@@ -427,7 +427,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
                 final String id = store.range().rowId(slot.name());
                 final LeaseTable.Writer writer = writers.getOrDefault(id, LeaseTable.NONE);
                 final String holder = slot.lease.liveHolder(writer);
-                if (null == holder && !writer.isNobody())
+                if (null == holder && !writer.isFree())
                 {
                     // Otherwise each later start would wait for this lease to expire.
                     leases.free(id, writer.epoch());

@@ -3,7 +3,6 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
-import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.store.CqlHistoryStore;
@@ -97,34 +96,6 @@ class ProjectionsTest
         {
             return checkpoint.eventSeq() >= deletedSeq ? new ListedEvents(events).open(chainId, checkpoint, handler) :
                 new RejectedTail();
-        }
-    }
-
-    /** Like a real tail, it learns of the rejection only after its first poll. */
-    private static final class RejectedTail implements EventSource.Tail
-    {
-        private boolean hasAsked;
-
-        @Override
-        public int poll(final int limit)
-        {
-            if (hasAsked)
-            {
-                throw new TailHaltedException("the events are deleted");
-            }
-            hasAsked = true;
-            return 0;
-        }
-
-        @Override
-        public int currentNode()
-        {
-            return 1;
-        }
-
-        @Override
-        public void close()
-        {
         }
     }
 
