@@ -37,10 +37,11 @@ public enum ChangedDefault
     CQL_LAYOUT("cql.layout", "bridge", V0_8, "wide", "compact",
         "a trade takes 27 rows, which limits the rate of settlement",
         "Your own queries of the order and ledger tables need `cql.tables.keep`. " +
-        "Follow [the steps](stores.md#layouts)"),
+        "Follow [the steps](stores.md#layouts). Release 0.7.0 rejects the key"),
     JOURNAL_LIMIT("journal.max.bytes", "bridge", V0_8, "1099511627776", "8589934592",
         "a backlog can take almost all of the journal's disk",
-        "After a restore, the record of lost changes needs another source for evicted events"),
+        "After a restore, the record of lost changes needs another source for evicted events. " +
+        "Release 0.7.0 rejects the key"),
     PAYOUT_FENCE("fence.payouts", "standby", V0_7, "false", "true",
         "without the payout fence, two sites can both pay a withdrawal",
         "A standby that has a copy already needs `admin set-fence`. Withdrawals then stop while it is down"),

@@ -247,7 +247,7 @@ final class DiskGeneration implements Generation
         diskBytes += block.length;
     }
 
-    /** Deletes the oldest files beyond the limit, whoever needs them. The newest stays. */
+    /** Deletes the oldest files beyond the limit, even if a reader needs them. The newest stays. */
     void evict()
     {
         int count = 0;

@@ -163,7 +163,7 @@ class SbeKeyTest extends NoOpListener
         assertEquals(100, metrics.value("lockstep_message_limit"));
         assertEquals(400, metrics.value("lockstep_key_message_limit{key=\"" + name + "\",account=\"1001\"}"));
         assertTrue(exchange.ok(FixExchange.ADMIN, "GET", "/api/v1/admin/audit", "").contains("MessageLimitChanged"));
-        assertTrue(exchange.signed(FixExchange.ADMIN, "POST", "/api/v1/admin/lag-limit", "maxLagSeconds=59").body()
+        assertTrue(exchange.signed(FixExchange.ADMIN, "POST", "/api/v1/admin/lag-limit", "maxLagSeconds=119").body()
             .contains("120 to 86400"));
         exchange.admin("lag-limit", "maxLagSeconds=600");
         Await.until("the limit is in the audit trail",
