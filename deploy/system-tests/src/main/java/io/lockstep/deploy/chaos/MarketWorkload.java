@@ -58,7 +58,7 @@ final class MarketWorkload implements Workload
         cqlNodes = layout.isReplicated(Instance.CASSANDRA) ? new LocalCqlNodeSet(instance) : null;
         requireInSync(brokers, "brokers");
         requireInSync(cqlNodes, "CQL nodes");
-        sampler = new SettlementPauseSampler(topology::storedSeqs, pauses);
+        sampler = new SettlementPauseSampler(topology::takenSeqs, pauses);
         if (null != brokers || null != cqlNodes)
         {
             sampler.start();

@@ -150,9 +150,20 @@ public abstract class Topology implements AutoCloseable
     /** The last eventSeq that each sink of the bridge has stored; 0 if unknown. */
     public final long[] storedSeqs(final String... sinks)
     {
+        return sinkSeqs("eventSeq", sinks);
+    }
+
+    /** As {@link #storedSeqs}, but rows that only wait for their interval count as stored. */
+    public final long[] takenSeqs(final String... sinks)
+    {
+        return sinkSeqs("takenEventSeq", sinks);
+    }
+
+    private long[] sinkSeqs(final String field, final String... sinks)
+    {
         final Map<String, Object> page = StatusPageClient.get(bridgePage(), "/status").fields();
-        return Arrays.stream(sinks)
-            .mapToLong((sink) -> Math.max(0, Json.number(Json.asObject(page.get(sink)).get("eventSeq")))).toArray();
+        return Arrays.stream(sinks).map((sink) -> Json.asObject(page.get(sink)))
+            .mapToLong((sink) -> Math.max(0, Json.number(sink.getOrDefault(field, sink.get("eventSeq"))))).toArray();
     }
 
     abstract URI bridgePage();
