@@ -29,8 +29,11 @@ final class ChainRoleReader implements AutoCloseable
 {
     /** Requests wait only this long from the start of a run, because a FIX session's cancels queue behind them. */
     static final long WAIT_NS = TimeUnit.SECONDS.toNanos(1);
-    /** The events count as gone if a node rejects their replay, and no other supplies one for this long. */
-    static final long GONE_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
+    /**
+     * The events count as gone if a node rejects their replay, and no other supplies one for this long. The tail spends
+     * 5 s on each node that is down, and must get past them.
+     */
+    static final long GONE_AFTER_NS = TimeUnit.SECONDS.toNanos(20);
     static final long RETRY_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChainRoleReader.class);
@@ -42,8 +45,9 @@ final class ChainRoleReader implements AutoCloseable
     private final NanoClock clock;
     private final ChainRoleProjection roles = new ChainRoleProjection();
     private final List<Request> waiting = new ArrayList<>();
-    /** Null between runs. */
+    /** That of the latest run. It may still be closing its tail when the run has ended. */
     private Thread thread;
+    private boolean isRunning;
     private long startNs;
     private long targetEventSeq;
     private boolean areEventsGone;
@@ -73,8 +77,9 @@ final class ChainRoleReader implements AutoCloseable
         if (!isDecided(request) && !isClosed)
         {
             targetEventSeq = Math.max(targetEventSeq, lastEventSeq);
-            if (null == thread && (!areEventsGone || clock.nanoTime() - startNs >= RETRY_INTERVAL_NS))
+            if (!isRunning && (!areEventsGone || clock.nanoTime() - startNs >= RETRY_INTERVAL_NS))
             {
+                isRunning = true;
                 startNs = clock.nanoTime();
                 thread = Threads.daemon("chain-reader", this::run);
                 thread.start();
@@ -92,6 +97,11 @@ final class ChainRoleReader implements AutoCloseable
         return request.role();
     }
 
+    synchronized boolean isRunning()
+    {
+        return isRunning;
+    }
+
     private boolean isDecided(final Request request)
     {
         return readEventSeq >= request.lastEventSeq() || ChainRole.UNKNOWN != roles.roleOf(request.order());
@@ -105,7 +115,7 @@ final class ChainRoleReader implements AutoCloseable
             final ChainRole role = roles.roleOf(request.order());
             return () -> request.role().complete(role);
         }
-        if (null != thread && clock.nanoTime() - startNs < WAIT_NS)
+        if (isRunning && clock.nanoTime() - startNs < WAIT_NS)
         {
             return null;
         }
@@ -142,9 +152,12 @@ final class ChainRoleReader implements AutoCloseable
         catch (final RuntimeException ex)
         {
             LOGGER.warn("cannot read the chains of old orders after event {} yet", readEventSeq, ex);
-            end(false);
         }
-        answerWaiting();
+        finally
+        {
+            end(false);
+            answerWaiting();
+        }
     }
 
     private void readAll(final EventFeed tail)
@@ -181,7 +194,7 @@ final class ChainRoleReader implements AutoCloseable
         if (Thread.currentThread() == thread)
         {
             areEventsGone |= isGone;
-            thread = null;
+            isRunning = false;
         }
     }
 

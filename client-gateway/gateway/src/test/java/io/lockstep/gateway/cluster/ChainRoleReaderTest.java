@@ -40,6 +40,7 @@ class ChainRoleReaderTest
     /** The event after which each tail began. */
     private final List<Long> starts = new CopyOnWriteArrayList<>();
     private final CachedNanoClock clock = new CachedNanoClock();
+    private final AtomicInteger pollCount = new AtomicInteger();
     private final AtomicInteger closedCount = new AtomicInteger();
     private final ChainRoleReader reader = new ChainRoleReader(this::tail, clock);
     private long firstReplacementSeq;
@@ -108,16 +109,14 @@ class ChainRoleReaderTest
         failure = halts ? new TailHaltedException("deleted") : null;
         refusal = "deleted";
         read(3);
-        Await.until("the events count as gone", () ->
-        {
-            clock.advance(closedCount.get() > 0 ? 0 : ChainRoleReader.WAIT_NS);
-            return closedCount.get() > 0;
-        });
+        Await.until("the tail is polled", () -> pollCount.get() > 0);
+        clock.advance(ChainRoleReader.GONE_AFTER_NS);
         awaitRole(ChainRole.UNKNOWN);
-        assertEquals(List.of(0L), starts);
 
         failure = null;
         refusal = null;
+        assertEquals(ChainRole.UNKNOWN, read(3).getNow(null));
+        assertFalse(reader.isRunning());
         clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
         assertEquals(ChainRole.UNKNOWN, read(3).getNow(null));
         suppliedSeq = Long.MAX_VALUE;
@@ -161,6 +160,7 @@ class ChainRoleReaderTest
             @Override
             public int poll(final int eventLimit)
             {
+                pollCount.incrementAndGet();
                 if (null != failure)
                 {
                     throw failure;
