@@ -96,7 +96,7 @@ final class ArchiveReplayer implements AutoCloseable
 
     /**
      * Whether the node has deleted the events after the checkpoint, so that the replay starts at a later term. The
-     * event archive must then supply the events up to its first one.
+     * event archive must then supply the events up to its first one, unless they are skipped.
      */
     boolean isAhead()
     {
@@ -279,7 +279,7 @@ final class ArchiveReplayer implements AutoCloseable
         {
             return workCount;
         }
-        if (NULL_ID != laterRecordingId && null != context.eventArchive())
+        if (NULL_ID != laterRecordingId && (null != context.eventArchive() || context.skipsDeletedEvents()))
         {
             isAhead = true;
             recordingId = laterRecordingId;

@@ -5,6 +5,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
@@ -28,7 +29,7 @@ import java.util.stream.IntStream;
  * The tail verifies every event: its {@code eventSeq} is the next one, its position is the one that {@link
  * io.lockstep.sbe.EventStream} computes, and its chain hash follows from the previous event. If a check fails, or the
  * node is unreachable, stopped, stalled or behind, the tail fails over to the next node at the same checkpoint. It
- * never skips an event: if no node can continue, it halts.
+ * never skips an event unless {@linkplain Context#skipDeletedEvents told to}: if no node can continue, it halts.
  * <p>
  * Events that a node has deleted are read from the {@linkplain Context#eventArchive(Path) event archive}, with the same
  * checks.
@@ -42,10 +43,10 @@ public final class EventTail implements AutoCloseable
     private final Context context;
     private final PrincipalKey key;
     private final AeronConnection connection;
-    private final ChainVerifier verifier;
     private final EventHandler handler;
     private final ControlledFragmentHandler fragmentHandler = this::onFragment;
     private final NodeSelector selector;
+    private ChainVerifier verifier;
     private State state = State.CONNECTING;
     private ArchiveReplayer node;
     private ArchivedEventCursor archived;
@@ -264,7 +265,7 @@ public final class EventTail implements AutoCloseable
 
         if (node.isAhead())
         {
-            return pollAnchor(nowNs);
+            return null == context.eventArchive ? skipToFirstEvent(nowNs) : pollAnchor(nowNs);
         }
         final int received = node.image().controlledPoll(fragmentHandler, fragmentLimit);
         connection.onReceived(received);
@@ -299,6 +300,23 @@ public final class EventTail implements AutoCloseable
         }
         CloseHelper.quietClose(node);
         node = null;
+        return 1;
+    }
+
+    /** Takes the first event that the node has as the checkpoint, and connects again. */
+    private int skipToFirstEvent(final long nowNs)
+    {
+        final int received = node.image().poll((buffer, offset, length, header) -> verifier = new ChainVerifier(
+            new Checkpoint(
+                new EventView().wrap(buffer, offset).header().eventSeq(), header.position(),
+                EventFile.hashOf(buffer, offset, length)),
+            verifier.chainId()), 1);
+        if (0 == received)
+        {
+            return node.pollFollowing(nowNs, node.startPosition(), 0);
+        }
+        leaveNode();
+        state = State.CONNECTING;
         return 1;
     }
 
@@ -416,6 +434,7 @@ public final class EventTail implements AutoCloseable
     {
         private String archives;
         private Path eventArchive;
+        private boolean skipsDeletedEvents;
         private int[] nodeOrder = {};
         private IntSupplier preferredNode = () -> Aeron.NULL_VALUE;
         private String responseHost = "127.0.0.1";
@@ -460,6 +479,21 @@ public final class EventTail implements AutoCloseable
         Path eventArchive()
         {
             return eventArchive;
+        }
+
+        /**
+         * Lets a tail without an event archive continue near a node's oldest event, if that node has deleted the next
+         * one. The handler then sees a gap in {@code eventSeq}, which may end within a command. Default: false.
+         */
+        public Context skipDeletedEvents(final boolean skipsDeletedEvents)
+        {
+            this.skipsDeletedEvents = skipsDeletedEvents;
+            return this;
+        }
+
+        boolean skipsDeletedEvents()
+        {
+            return skipsDeletedEvents;
         }
 
         /**

@@ -461,6 +461,18 @@ class EventTailTest
     }
 
     @Test
+    void shouldSkipDeletedEventsIfItIsToldTo() throws IOException
+    {
+        archiveTwoTerms();
+        final int lastSeq = expected.firstOfTerm(2) + 50;
+        deliveredCount = expected.firstOfTerm(2) + 1;
+        tail = EventTail.launch(context(Checkpoint.START).skipDeletedEvents(true));
+
+        pollAcrossArchive(lastSeq);
+        assertEquals(expected.checkpoint(lastSeq), tail.checkpoint());
+    }
+
+    @Test
     void shouldNameAnArchiveFileThatCannotBeUsed() throws IOException
     {
         final EventArchive archive = archiveTwoTerms();

@@ -206,6 +206,10 @@ final class ChainRoleReader implements AutoCloseable
         final long endPosition,
         final long eventHash)
     {
+        if (eventSeq != readEventSeq + 1)
+        {
+            roles.onGap();
+        }
         roles.apply(buffer, offset);
         readEventSeq = eventSeq;
         position = endPosition;

@@ -1,5 +1,7 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.Caller.Lane;
@@ -16,6 +18,7 @@ import io.lockstep.metrics.Histogram;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.order.ChainRole;
+import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
@@ -29,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -74,12 +78,12 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     private final AdaptiveConcurrencyLimit concurrencyLimit;
     private final AdmissionControl admission;
     private final ReadScheduler reads;
-    private final ChainRoleReader chainRoles;
     private final long sendTimeoutNs;
     private final long readTimeoutNs;
     private final NanoClock clock;
     private final LongSupplier epochMicros;
     private ClusterLink link;
+    private volatile ChainRoleReader chainRoles;
     private Supplier<String> whyKeysAreStale = () -> null;
     private long prefetchLagNs = Long.MAX_VALUE;
     private boolean isFarBehind;
@@ -110,7 +114,6 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         this.concurrencyLimit = new AdaptiveConcurrencyLimit(maxInFlight, maxWaitNs);
         this.admission = new AdmissionControl(maxInFlight, concurrencyLimit);
         this.reads = new ReadScheduler(feed, admission, readTimeoutNs, clock);
-        this.chainRoles = new ChainRoleReader(feed::openTail, clock);
         this.sendTimeoutNs = sendTimeoutNs;
         this.readTimeoutNs = readTimeoutNs;
         this.clock = clock;
@@ -123,6 +126,12 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     {
         link = clusterLink;
         feed.attach(eventFeed);
+    }
+
+    /** @param tails creates a feed of the events after a checkpoint, which skips those that are deleted. */
+    void readChainsFrom(final BiFunction<Checkpoint, EventHandler, EventFeed> tails)
+    {
+        chainRoles = new ChainRoleReader(tails, clock);
     }
 
     /** Adds an observer of the read model, which is called on the agent's thread. Call this before the agent runs. */
@@ -320,7 +329,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
                 abortUnsent(request);
             }
         });
-        chainRoles.close();
+        CloseHelper.close(chainRoles);
         link.close();
         feed.close();
     }
@@ -418,7 +427,8 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     @Override
     public CompletableFuture<ChainRole> readChainRole(final OrderInfo closed)
     {
-        return chainRoles.read(closed, feed.eventSeq());
+        return null == chainRoles ? AsyncClusterClient.super.readChainRole(closed) :
+            chainRoles.read(closed, feed.eventSeq());
     }
 
     private <T> CompletableFuture<T> admit(final Caller caller, final ModelQuery<T> read, final Executor handOff)

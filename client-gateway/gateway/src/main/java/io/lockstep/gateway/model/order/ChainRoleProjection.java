@@ -19,7 +19,7 @@ import org.agrona.collections.LongArrayQueue;
 
 /**
  * Derives from the events what the core records only from feature level 9 on: the place in a chain of each closed order
- * that it remembers. It needs all events from the first. Not thread-safe.
+ * that it remembers. Not thread-safe.
  */
 public final class ChainRoleProjection
 {
@@ -33,14 +33,25 @@ public final class ChainRoleProjection
     /** The latest closed orders that were of a chain, or were replaced. */
     private final Long2ObjectHashMap<ChainRole> closedRoles = new Long2ObjectHashMap<>();
     private final LongArrayQueue closingOrder = new LongArrayQueue();
+    /** The orders from this id to the highest were placed since the last gap. */
+    private long lowestOrderId;
     private long highestOrderId;
+    private boolean isSkippingCommand;
+    /** Whether the current command has only begun, or has set options. */
+    private boolean isCommandsFirstOrder = true;
     /** Of the current command. Either may come first. */
     private long replacedOrderId = OrderInfo.NONE;
     private long chainOrderId = OrderInfo.NONE;
 
     public void apply(final DirectBuffer buffer, final int offset)
     {
-        switch (view.wrap(buffer, offset).templateId())
+        view.wrap(buffer, offset);
+        if (isSkippingCommand)
+        {
+            isSkippingCommand = 0 == view.header().lastOfCommand();
+            return;
+        }
+        switch (view.templateId())
         {
             case OrderOptionsSetDecoder.TEMPLATE_ID -> onOptions(view.options());
             case OrderPendingDecoder.TEMPLATE_ID -> onPlaced(view.pending().orderId());
@@ -54,10 +65,24 @@ public final class ChainRoleProjection
             case TradeDecoder.TEMPLATE_ID -> onTrade(view.trade());
             default -> view.requireKnownOrSkippable();
         }
+        isCommandsFirstOrder &= OrderOptionsSetDecoder.TEMPLATE_ID == view.templateId();
         if (0 != view.header().lastOfCommand())
         {
             onCommandEnd();
         }
+    }
+
+    /** Events are missing before the next one, which may be in the middle of a command. */
+    public void onGap()
+    {
+        // What the interrupted command has closed may have begun a chain.
+        closedRoles.remove(replacedOrderId);
+        replacedOrderId = OrderInfo.NONE;
+        chainOrderId = OrderInfo.NONE;
+        openRoles.clear();
+        lowestOrderId = Long.MAX_VALUE;
+        isSkippingCommand = true;
+        isCommandsFirstOrder = true;
     }
 
     /** Returns {@link ChainRole#UNKNOWN} until the events have decided the role of this closed order. */
@@ -70,7 +95,8 @@ public final class ChainRoleProjection
         }
         // Only its replacement tells whether an order has begun a chain. Any other role is fixed when it is placed.
         final boolean mayBeFirst = CloseReason.REPLACED == closed.closeReason();
-        final ChainRole ofOpen = openRoles.getOrDefault(orderId, mayBeFirst ? ChainRole.UNKNOWN : ChainRole.NONE);
+        final boolean isUndecided = mayBeFirst || orderId < lowestOrderId;
+        final ChainRole ofOpen = openRoles.getOrDefault(orderId, isUndecided ? ChainRole.UNKNOWN : ChainRole.NONE);
 
         return closedRoles.getOrDefault(orderId, ofOpen);
     }
@@ -93,6 +119,11 @@ public final class ChainRoleProjection
 
     private void onPlaced(final long orderId)
     {
+        // A pending order of a list is accepted long after it was placed, so only a command's first order counts.
+        if (isCommandsFirstOrder && orderId > highestOrderId)
+        {
+            lowestOrderId = Math.min(lowestOrderId, orderId);
+        }
         highestOrderId = Math.max(highestOrderId, orderId);
     }
 
@@ -133,6 +164,7 @@ public final class ChainRoleProjection
         {
             closedRoles.put(replacedOrderId, ChainRole.FIRST);
         }
+        isCommandsFirstOrder = true;
         replacedOrderId = OrderInfo.NONE;
         chainOrderId = OrderInfo.NONE;
     }

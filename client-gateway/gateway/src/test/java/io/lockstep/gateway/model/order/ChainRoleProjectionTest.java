@@ -60,6 +60,35 @@ class ChainRoleProjectionTest
     }
 
     @Test
+    void shouldDecideOnlyWhatTheEventsAfterAGapShow()
+    {
+        final ReadModel everything = new ReadModel();
+        final boolean[] isDeleted = {true};
+        final EventScript events = new EventScript((buffer, offset) ->
+        {
+            everything.apply(buffer, offset);
+            if (!isDeleted[0])
+            {
+                roles.apply(buffer, offset);
+            }
+        }).reference().account(ALICE);
+        place(events, 1);
+        place(events, 2);
+        events.chained(3, ALICE, 2, 0);
+        isDeleted[0] = false;
+        roles.onGap();
+        replace(events, 3);
+        close(events, 3, CloseReason.USER_REQUEST);
+        events.chained(4, ALICE, 1, 0).replaced(4, 1, ALICE, Side.SELL, TimeInForce.GTC, PRICE, QUANTITY);
+        close(events, 4, CloseReason.USER_REQUEST);
+        place(events, 5);
+        close(events, 5, CloseReason.USER_REQUEST);
+
+        assertEquals(List.of(FIRST, UNKNOWN, UNKNOWN, LATER, NONE),
+            LongStream.rangeClosed(1, 5).mapToObj((id) -> roles.roleOf(everything.order(id))).toList());
+    }
+
+    @Test
     void shouldHoldABoundedNumberOfOrders()
     {
         final EventScript events = new EventScript(roles::apply);
