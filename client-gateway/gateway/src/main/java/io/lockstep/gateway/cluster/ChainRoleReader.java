@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 
 /**
  * Reads a closed order's place in a chain from the events, if neither the core, the read model nor the store can tell.
@@ -41,7 +40,7 @@ final class ChainRoleReader implements AutoCloseable
     private static final long PROGRESS_STEP = 5_000_000;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final BiFunction<Checkpoint, EventHandler, EventFeed> tails;
+    private final Tails tails;
     private final NanoClock clock;
     private final ChainRoleProjection roles = new ChainRoleProjection();
     private final List<Request> waiting = new ArrayList<>();
@@ -56,11 +55,18 @@ final class ChainRoleReader implements AutoCloseable
     private volatile long readEventSeq;
     private volatile boolean isClosed;
 
+    /** Creates a feed of the events after a checkpoint. */
+    interface Tails
+    {
+        /** @param skipsDeleted whether it continues at a node's oldest event, and leaves the event archive aside. */
+        EventFeed open(Checkpoint after, EventHandler handler, boolean skipsDeleted);
+    }
+
     private record Request(OrderInfo order, long lastEventSeq, CompletableFuture<ChainRole> role)
     {
     }
 
-    ChainRoleReader(final BiFunction<Checkpoint, EventHandler, EventFeed> tails, final NanoClock clock)
+    ChainRoleReader(final Tails tails, final NanoClock clock)
     {
         this.tails = tails;
         this.clock = clock;
@@ -140,9 +146,9 @@ final class ChainRoleReader implements AutoCloseable
 
     private void run()
     {
-        try (EventFeed tail = tails.apply(new Checkpoint(readEventSeq, position, chainHash), this::onEvent))
+        try
         {
-            readAll(tail);
+            readWhatIsLeft();
         }
         catch (final TailHaltedException ex)
         {
@@ -158,6 +164,28 @@ final class ChainRoleReader implements AutoCloseable
             end(false);
             answerWaiting();
         }
+    }
+
+    /** Skips events only after no node and no archive has supplied them. */
+    private void readWhatIsLeft()
+    {
+        try (EventFeed tail = open(false))
+        {
+            readAll(tail);
+        }
+        catch (final TailHaltedException ex)
+        {
+            LOGGER.info("reading the chains of old orders from a node's oldest event: {}", ex.getMessage());
+            try (EventFeed tail = open(true))
+            {
+                readAll(tail);
+            }
+        }
+    }
+
+    private EventFeed open(final boolean skipsDeleted)
+    {
+        return tails.open(new Checkpoint(readEventSeq, position, chainHash), this::onEvent, skipsDeleted);
     }
 
     private void readAll(final EventFeed tail)

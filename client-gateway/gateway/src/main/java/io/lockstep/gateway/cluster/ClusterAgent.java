@@ -1,7 +1,5 @@
 package io.lockstep.gateway.cluster;
 
-import io.lockstep.client.Checkpoint;
-import io.lockstep.client.EventHandler;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.Caller.Lane;
@@ -32,7 +30,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -128,8 +125,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         feed.attach(eventFeed);
     }
 
-    /** @param tails creates a feed of the events after a checkpoint, which skips those that are deleted. */
-    void readChainsFrom(final BiFunction<Checkpoint, EventHandler, EventFeed> tails)
+    void readChainsFrom(final ChainRoleReader.Tails tails)
     {
         chainRoles = new ChainRoleReader(tails, clock);
     }

@@ -40,11 +40,12 @@ class ChainRoleReaderTest
     /** The event after which each tail began. */
     private final List<Long> starts = new CopyOnWriteArrayList<>();
     private final CachedNanoClock clock = new CachedNanoClock();
-    private final AtomicInteger pollCount = new AtomicInteger();
+    private final AtomicInteger polledTailCount = new AtomicInteger();
     private final AtomicInteger closedCount = new AtomicInteger();
     private final ChainRoleReader reader = new ChainRoleReader(this::tail, clock);
     private long firstReplacementSeq;
     private volatile RuntimeException failure;
+    private volatile long deletedSeq;
     private volatile String refusal;
     private volatile long suppliedSeq = Long.MAX_VALUE;
 
@@ -109,8 +110,12 @@ class ChainRoleReaderTest
         failure = halts ? new TailHaltedException("deleted") : null;
         refusal = "deleted";
         read(3);
-        Await.until("the tail is polled", () -> pollCount.get() > 0);
-        clock.advance(ChainRoleReader.GONE_AFTER_NS);
+        for (int tail = 1; tail <= 2; tail++)
+        {
+            final int count = tail;
+            Await.until("the tail is polled", () -> polledTailCount.get() >= count);
+            clock.advance(ChainRoleReader.GONE_AFTER_NS);
+        }
         awaitRole(ChainRole.UNKNOWN);
 
         failure = null;
@@ -121,6 +126,15 @@ class ChainRoleReaderTest
         assertEquals(ChainRole.UNKNOWN, read(3).getNow(null));
         suppliedSeq = Long.MAX_VALUE;
         awaitRole(ChainRole.NONE);
+    }
+
+    @Test
+    void shouldDecideFromTheEventsThatAreLeft()
+    {
+        deletedSeq = firstReplacementSeq - 1;
+
+        assertEquals(ChainRole.NONE, read(3).join());
+        assertEquals(ChainRole.UNKNOWN, read(1).join());
     }
 
     @Test
@@ -150,17 +164,23 @@ class ChainRoleReaderTest
     }
 
     /** Delivers one event a poll. */
-    private EventFeed tail(final Checkpoint start, final EventHandler handler)
+    private EventFeed tail(final Checkpoint start, final EventHandler handler, final boolean skipsDeleted)
     {
         starts.add(start.eventSeq());
         return new EventFeed()
         {
-            private int next = (int)start.eventSeq();
+            private int next = (int)Math.max(start.eventSeq(), skipsDeleted ? deletedSeq : 0);
+            private boolean isPolled;
 
             @Override
             public int poll(final int eventLimit)
             {
-                pollCount.incrementAndGet();
+                polledTailCount.addAndGet(isPolled ? 0 : 1);
+                isPolled = true;
+                if (next < deletedSeq)
+                {
+                    throw new TailHaltedException("deleted");
+                }
                 if (null != failure)
                 {
                     throw failure;

@@ -5,6 +5,7 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
 import io.lockstep.sbe.event.OrderClosedDecoder;
+import io.lockstep.sbe.event.OrderListCreatedDecoder;
 import io.lockstep.sbe.event.OrderOptionsSetDecoder;
 import io.lockstep.sbe.event.OrderPendingDecoder;
 import io.lockstep.sbe.event.OrderReplacedDecoder;
@@ -37,7 +38,7 @@ public final class ChainRoleProjection
     private long lowestOrderId;
     private long highestOrderId;
     private boolean isSkippingCommand;
-    /** Whether the current command has only begun, or has set options. */
+    /** Whether the current command has only begun, or has only announced its order. */
     private boolean isCommandsFirstOrder = true;
     /** Of the current command. Either may come first. */
     private long replacedOrderId = OrderInfo.NONE;
@@ -65,7 +66,8 @@ public final class ChainRoleProjection
             case TradeDecoder.TEMPLATE_ID -> onTrade(view.trade());
             default -> view.requireKnownOrSkippable();
         }
-        isCommandsFirstOrder &= OrderOptionsSetDecoder.TEMPLATE_ID == view.templateId();
+        isCommandsFirstOrder &= OrderOptionsSetDecoder.TEMPLATE_ID == view.templateId() ||
+            OrderListCreatedDecoder.TEMPLATE_ID == view.templateId();
         if (0 != view.header().lastOfCommand())
         {
             onCommandEnd();
@@ -85,7 +87,10 @@ public final class ChainRoleProjection
         isCommandsFirstOrder = true;
     }
 
-    /** Returns {@link ChainRole#UNKNOWN} until the events have decided the role of this closed order. */
+    /**
+     * Returns {@link ChainRole#UNKNOWN} until the events have decided the role of this closed order. For a replaced
+     * order that was placed in a gap, {@link ChainRole#NONE} says only that it began no chain.
+     */
     public ChainRole roleOf(final OrderInfo closed)
     {
         final long orderId = closed.orderId();
