@@ -56,6 +56,7 @@ final class ArchiveReplayer implements AutoCloseable
     private long laterRecordingId = NULL_ID;
     private long laterStartPosition;
     private boolean isAhead;
+    private boolean needsAnchor;
     private boolean hasOtherGeometry;
     private long progressNs;
     private long stallDeadlineNs;
@@ -74,6 +75,7 @@ final class ArchiveReplayer implements AutoCloseable
         this.context = context;
         this.aeron = aeron;
         this.startPosition = startPosition;
+        needsAnchor = null != context.eventArchive();
         step(Step.CONNECT, nowNs);
         asyncConnect = AeronArchive.asyncConnect(new AeronArchive.Context()
             .aeron(aeron)
@@ -95,12 +97,30 @@ final class ArchiveReplayer implements AutoCloseable
     }
 
     /**
-     * Whether the node has deleted the events after the checkpoint, so that the replay starts at a later term. The
-     * event archive must then supply the events up to its first one, unless they are skipped.
+     * Whether the node has deleted the events after the checkpoint, so that the replay starts at a later one. The
+     * event archive must then supply the events up to that one, unless they are skipped.
      */
     boolean isAhead()
     {
         return isAhead;
+    }
+
+    /** Whether a replay that is ahead starts at a term, whose first event is the anchor for the event archive. */
+    boolean needsAnchor()
+    {
+        return needsAnchor;
+    }
+
+    /** Makes a replay that is ahead start at the node's oldest event. */
+    void ignoreEventArchive()
+    {
+        needsAnchor = false;
+    }
+
+    /** The position of the oldest event of a node that is ahead. */
+    long oldestPosition()
+    {
+        return laterStartPosition;
     }
 
     /** Whether the node records events, but has deleted those at the start position. */
@@ -284,7 +304,8 @@ final class ArchiveReplayer implements AutoCloseable
             isAhead = true;
             recordingId = laterRecordingId;
             candidateStopPosition = AeronArchive.NULL_POSITION;
-            startPosition = BitUtil.align(laterStartPosition, (long)EventStream.TERM_LENGTH);
+            startPosition =
+                needsAnchor ? BitUtil.align(laterStartPosition, (long)EventStream.TERM_LENGTH) : laterStartPosition;
         }
         if (NULL_ID == recordingId)
         {
@@ -331,6 +352,12 @@ final class ArchiveReplayer implements AutoCloseable
         if (AeronArchive.NULL_POSITION == answer)
         {
             throw new NodeFailoverException(NodeFailureReason.STOPPED, "the recording is not active");
+        }
+        if (isAhead && answer <= startPosition && context.skipsDeletedEvents())
+        {
+            // The recording has not reached a new term yet.
+            needsAnchor = false;
+            startPosition = laterStartPosition;
         }
         if (isAhead && answer <= startPosition)
         {

@@ -26,6 +26,7 @@ final class ArchivedEventCursor implements AutoCloseable
     private final EventArchive archive;
     private final ExecutorService loader;
     private final long endPosition;
+    private final boolean skipsLostFiles;
     /** The unread files. Only the loader's thread uses it. */
     private Deque<EventFileName> names;
     private Future<EventFile> next;
@@ -36,6 +37,7 @@ final class ArchivedEventCursor implements AutoCloseable
      * @param position the stream position after the last delivered event.
      * @param endPosition the start of a term, at which the node has an event.
      * @param endHash the chain hash of that event, which identifies the node's history.
+     * @param skipsLostFiles whether it leaves out damaged files, and all up to the last missing one.
      */
     ArchivedEventCursor(
         final EventArchive archive,
@@ -43,22 +45,41 @@ final class ArchivedEventCursor implements AutoCloseable
         final long position,
         final long endPosition,
         final long endHash,
+        final boolean skipsLostFiles,
         final long nowNs)
     {
         this.archive = archive;
         this.loader = loader;
         this.endPosition = endPosition;
+        this.skipsLostFiles = skipsLostFiles;
         deadlineNs = nowNs + READ_TIMEOUT_NS;
+        final long firstTerm = position / EventStream.TERM_LENGTH;
+        final long endTerm = endPosition / EventStream.TERM_LENGTH;
         next = loader.submit(() ->
         {
-            names = archive.history(position / EventStream.TERM_LENGTH, endPosition / EventStream.TERM_LENGTH, endHash);
+            names = skipsLostFiles ?
+                archive.historyAfterLastGap(firstTerm, endTerm, endHash) : archive.history(firstTerm, endTerm, endHash);
             return load();
         });
     }
 
     private EventFile load() throws IOException
     {
-        return names.isEmpty() ? null : archive.read(names.remove());
+        while (!names.isEmpty())
+        {
+            try
+            {
+                return archive.read(names.remove());
+            }
+            catch (final DamagedArchiveException ex)
+            {
+                if (!skipsLostFiles)
+                {
+                    throw ex;
+                }
+            }
+        }
+        return null;
     }
 
     /** Whether the node can continue from this position. */

@@ -5,7 +5,6 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
@@ -51,6 +50,8 @@ public final class EventTail implements AutoCloseable
     private ArchiveReplayer node;
     private ArchivedEventCursor archived;
     private ExecutorService fileLoader;
+    /** Whether the next skip leaves the event archive aside, because it has failed. */
+    private boolean hasArchiveFailed;
     private long followingSinceNs;
     private int preferredNode = Aeron.NULL_VALUE;
     private String problem;
@@ -242,6 +243,11 @@ public final class EventTail implements AutoCloseable
     {
         node = new ArchiveReplayer(
             context, aeron, key, selector.currentEndpoint(), verifier.position(), EventStream.STREAM_ID, nowNs);
+        selector.onAttempt();
+        if (hasArchiveFailed)
+        {
+            node.ignoreEventArchive();
+        }
         return 1;
     }
 
@@ -265,7 +271,12 @@ public final class EventTail implements AutoCloseable
 
         if (node.isAhead())
         {
-            return null == context.eventArchive ? skipToFirstEvent(nowNs) : pollAnchor(nowNs);
+            if (context.skipsDeletedEvents && !selector.hasOldestEvents(node.oldestPosition()))
+            {
+                throw new NodeFailoverException(
+                    NodeFailureReason.REJECTED, "its recording starts at " + node.oldestPosition());
+            }
+            return node.needsAnchor() ? pollAnchor(nowNs) : skipToFirstEvent(nowNs);
         }
         final int received = node.image().controlledPoll(fragmentHandler, fragmentLimit);
         connection.onReceived(received);
@@ -293,7 +304,7 @@ public final class EventTail implements AutoCloseable
         final long endPosition = node.startPosition();
         node.image().poll((buffer, offset, length, header) -> archived = new ArchivedEventCursor(
             new EventArchive(context.eventArchive), fileLoader(), verifier.position(), endPosition,
-            EventFile.hashOf(buffer, offset, length), nowNs), 1);
+            EventFile.hashOf(buffer, offset, length), context.skipsDeletedEvents, nowNs), 1);
         if (null == archived)
         {
             return node.pollFollowing(nowNs, endPosition, 0);
@@ -306,11 +317,8 @@ public final class EventTail implements AutoCloseable
     /** Takes the first event that the node has as the checkpoint, and connects again. */
     private int skipToFirstEvent(final long nowNs)
     {
-        final int received = node.image().poll((buffer, offset, length, header) -> verifier = new ChainVerifier(
-            new Checkpoint(
-                new EventView().wrap(buffer, offset).header().eventSeq(), header.position(),
-                EventFile.hashOf(buffer, offset, length)),
-            verifier.chainId()), 1);
+        final int received = node.image().poll(
+            (buffer, offset, length, header) -> skipTo(buffer, offset, length, header.position()), 1);
         if (0 == received)
         {
             return node.pollFollowing(nowNs, node.startPosition(), 0);
@@ -318,6 +326,16 @@ public final class EventTail implements AutoCloseable
         leaveNode();
         state = State.CONNECTING;
         return 1;
+    }
+
+    /** The event itself is not delivered, because its predecessor's hash is needed to verify it. */
+    private void skipTo(final DirectBuffer buffer, final int offset, final int length, final long endPosition)
+    {
+        final Checkpoint checkpoint =
+            new Checkpoint(EventFile.eventSeqOf(buffer, offset), endPosition, EventFile.hashOf(buffer, offset, length));
+        verifier = new ChainVerifier(checkpoint, verifier.chainId());
+        selector.onEvent();
+        hasArchiveFailed = false;
     }
 
     /** One thread serves all attempts, so a store that hangs costs no more than that thread. */
@@ -342,7 +360,12 @@ public final class EventTail implements AutoCloseable
             {
                 break;
             }
-            if (deliver(file.buffer(), file.offset(), file.length(), file.position(), FrameDescriptor.UNFRAGMENTED))
+            if (context.skipsDeletedEvents && EventFile.eventSeqOf(file.buffer(), file.offset()) > eventSeq() + 1)
+            {
+                skipTo(file.buffer(), file.offset(), file.length(), file.position());
+            }
+            else if (deliver(
+                file.buffer(), file.offset(), file.length(), file.position(), FrameDescriptor.UNFRAGMENTED))
             {
                 count++;
                 selector.onProgress(nowNs);
@@ -406,8 +429,16 @@ public final class EventTail implements AutoCloseable
 
     private void failOver(final long nowNs, final NodeFailureReason failureReason, final String detail)
     {
+        final boolean skipsArchive = context.skipsDeletedEvents && null != archived;
         leaveNode();
         state = State.CONNECTING;
+        if (skipsArchive)
+        {
+            hasArchiveFailed = true;
+            context.errorHandler().onError(new AeronException(
+                "left the event archive at eventSeq " + eventSeq() + ": " + detail, AeronException.Category.WARN));
+            return;
+        }
         selector.onFailure(failureReason, detail);
         context.errorHandler().onError(new AeronException(
             "left node " + currentNode() + " at eventSeq " + eventSeq() + ": " + failureReason + ", " + detail,
@@ -482,8 +513,9 @@ public final class EventTail implements AutoCloseable
         }
 
         /**
-         * Lets a tail without an event archive continue near a node's oldest event, if that node has deleted the next
-         * one. The handler then sees a gap in {@code eventSeq}, which may end within a command. Default: false.
+         * Lets the tail skip events that neither a node nor the event archive supplies. It tries each node once, and
+         * continues after the oldest event that is left. The handler then sees a gap in {@code eventSeq}, which may end
+         * within a command. Default: false.
          */
         public Context skipDeletedEvents(final boolean skipsDeletedEvents)
         {

@@ -17,6 +17,8 @@ final class NodeSelector
     private final long maxBackoffNs;
     private final NodeFailureReason[] failureReasons;
     private final String[] details;
+    /** Of each node whose last attempt has ended only because another node might have older events. */
+    private final long[] oldestPositions;
     private int orderIndex;
     private int failures;
     private boolean hasFailures;
@@ -32,6 +34,8 @@ final class NodeSelector
         failureReasons = new NodeFailureReason[endpoints.length];
         details = new String[endpoints.length];
         Arrays.fill(failureReasons, NodeFailureReason.NONE);
+        oldestPositions = new long[endpoints.length];
+        Arrays.fill(oldestPositions, Long.MAX_VALUE);
         retryAtNs = nowNs;
         timeoutStartNs = nowNs;
     }
@@ -74,10 +78,35 @@ final class NodeSelector
         if (hasFailures)
         {
             Arrays.fill(failureReasons, NodeFailureReason.NONE);
+            Arrays.fill(oldestPositions, Long.MAX_VALUE);
             hasFailures = false;
             failures = 0;
             backoffNs = MIN_BACKOFF_NS;
         }
+    }
+
+    /** Forgets the current node's oldest event, so that a node which has died since cannot be waited for. */
+    void onAttempt()
+    {
+        oldestPositions[currentNode()] = Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns whether all other nodes have been tried, and none has older events than the current one. If not, the
+     * position is remembered for their turns.
+     */
+    boolean hasOldestEvents(final long oldestPosition)
+    {
+        for (int i = 0; i < endpoints.length; i++)
+        {
+            final boolean isUntried = NodeFailureReason.NONE == failureReasons[i];
+            if (i != currentNode() && (isUntried || oldestPositions[i] < oldestPosition))
+            {
+                oldestPositions[currentNode()] = oldestPosition;
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Records that the current node can continue the stream. */

@@ -461,12 +461,43 @@ class EventTailTest
     }
 
     @Test
-    void shouldSkipDeletedEventsIfItIsToldTo() throws IOException
+    void shouldSkipToTheOldestEventOfAnyNodeThatAnswers() throws IOException
     {
         archiveTwoTerms();
+        node().close();
+        final int oldest = expected.firstOfTerm(2) - 20;
+        final ArchiveNode node = node();
+        node.record(expected.endPosition(oldest - 1));
+        node.append(expected, oldest, expected.firstOfTerm(2) + 50);
+
+        assertSkipsTo(oldest, null);
+    }
+
+    @Test
+    void shouldSkipOnlyWhatTheEventArchiveCannotSupply() throws IOException
+    {
+        final EventArchive archive = archiveTwoTerms();
+        final Path first = archive.path(expected.file(0).name());
+        Files.write(first, EventScript.flip(1_000).apply(Files.readAllBytes(first)));
+        assertSkipsTo(expected.firstOfTerm(1), archive.dir());
+
+        Files.delete(first);
+        assertSkipsTo(expected.firstOfTerm(1), archive.dir());
+
+        assertSkipsTo(expected.firstOfTerm(2), archive.dir().resolve("not mounted"));
+
+        Files.delete(archive.path(expected.file(1).name()));
+        assertSkipsTo(expected.firstOfTerm(2), archive.dir());
+    }
+
+    /** The handler checks that each later event arrives. */
+    private void assertSkipsTo(final int oldestIndex, final Path archive)
+    {
+        CloseHelper.close(tail);
         final int lastSeq = expected.firstOfTerm(2) + 50;
-        deliveredCount = expected.firstOfTerm(2) + 1;
-        tail = EventTail.launch(context(Checkpoint.START).skipDeletedEvents(true));
+        deliveredCount = oldestIndex + 1;
+        tail = EventTail.launch(context(Checkpoint.START).eventArchive(archive).skipDeletedEvents(true)
+            .behindTimeoutNs(SECONDS.toNanos(30)));
 
         pollAcrossArchive(lastSeq);
         assertEquals(expected.checkpoint(lastSeq), tail.checkpoint());

@@ -142,6 +142,19 @@ public record EventArchive(Path dir)
      */
     public Deque<EventFileName> history(final long firstTerm, final long endTerm, final long endHash) throws IOException
     {
+        return walkBack(firstTerm, endTerm, endHash, true);
+    }
+
+    /** As {@link #history}, but returns the files after the last one that is missing. */
+    public Deque<EventFileName> historyAfterLastGap(final long firstTerm, final long endTerm, final long endHash)
+        throws IOException
+    {
+        return walkBack(firstTerm, endTerm, endHash, false);
+    }
+
+    private Deque<EventFileName> walkBack(
+        final long firstTerm, final long endTerm, final long endHash, final boolean mustBeWhole) throws IOException
+    {
         requireMounted();
         final Deque<EventFileName> history = new ArrayDeque<>();
         Map<Long, List<EventFileName>> byTerm = Map.of();
@@ -154,6 +167,10 @@ public record EventArchive(Path dir)
             }
             final List<EventFileName> candidates = byTerm.getOrDefault(term, List.of());
             final EventFileName name = endingWith(candidates, hash);
+            if (null == name && !mustBeWhole)
+            {
+                break;
+            }
             if (null == name)
             {
                 throw new DamagedArchiveException(missing(term, hash) + candidates.stream()
