@@ -9,20 +9,25 @@ import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.util.Threads;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Reads a closed order's place in a chain from the events, if neither the core, the read model nor the store can tell.
- * It starts only when asked, and continues where it has stopped, so a gateway reads each event once at most. It runs on
- * its own thread, at half a core at most. Thread-safe.
+ * It starts only when asked, and continues where it has stopped, so a gateway reads each event once, unless events that
+ * it had to skip turn up again. It runs on its own thread, at half a core at most. Thread-safe.
  */
 final class ChainRoleReader implements AutoCloseable
 {
@@ -37,29 +42,36 @@ final class ChainRoleReader implements AutoCloseable
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChainRoleReader.class);
     private static final int EVENT_LIMIT = 1_024;
+    private static final int MAX_GAPS = 8;
     private static final long PROGRESS_STEP = 5_000_000;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Tails tails;
     private final NanoClock clock;
-    private final ChainRoleProjection roles = new ChainRoleProjection();
     private final List<Request> waiting = new ArrayList<>();
+    /** The latest gaps. A node or an archive that was down may have their events. */
+    private final Deque<Gap> gaps = new ArrayDeque<>();
+    private ChainRoleProjection roles = new ChainRoleProjection();
     /** That of the latest run. It may still be closing its tail when the run has ended. */
     private Thread thread;
     private boolean isRunning;
     private long startNs;
     private long targetEventSeq;
     private boolean areEventsGone;
+    private boolean isProbingGaps;
     private long position;
     private long chainHash;
     private volatile long readEventSeq;
     private volatile boolean isClosed;
 
-    /** Creates a feed of the events after a checkpoint. */
+    /** Creates a feed of the events after a checkpoint. It skips those that no node or archive supplies. */
     interface Tails
     {
-        /** @param skipsDeleted whether it continues at a node's oldest event, and leaves the event archive aside. */
-        EventFeed open(Checkpoint after, EventHandler handler, boolean skipsDeleted);
+        EventFeed open(Checkpoint after, EventHandler handler);
+    }
+
+    private record Gap(Checkpoint after, long nextEventSeq)
+    {
     }
 
     private record Request(OrderInfo order, long lastEventSeq, CompletableFuture<ChainRole> role)
@@ -80,10 +92,15 @@ final class ChainRoleReader implements AutoCloseable
     synchronized CompletableFuture<ChainRole> read(final OrderInfo closed, final long lastEventSeq)
     {
         final Request request = new Request(closed, lastEventSeq, new CompletableFuture<>());
+        final boolean isRetryDue = !isRunning && clock.nanoTime() - startNs >= RETRY_INTERVAL_NS;
+        if (isRetryDue && !gaps.isEmpty() && readEventSeq >= lastEventSeq && !isKnown(request))
+        {
+            isProbingGaps = true;
+        }
         if (!isDecided(request) && !isClosed)
         {
             targetEventSeq = Math.max(targetEventSeq, lastEventSeq);
-            if (!isRunning && (!areEventsGone || clock.nanoTime() - startNs >= RETRY_INTERVAL_NS))
+            if (!isRunning && (!areEventsGone || isRetryDue))
             {
                 isRunning = true;
                 startNs = clock.nanoTime();
@@ -110,7 +127,12 @@ final class ChainRoleReader implements AutoCloseable
 
     private boolean isDecided(final Request request)
     {
-        return readEventSeq >= request.lastEventSeq() || ChainRole.UNKNOWN != roles.roleOf(request.order());
+        return isKnown(request) || !isProbingGaps && readEventSeq >= request.lastEventSeq();
+    }
+
+    private boolean isKnown(final Request request)
+    {
+        return ChainRole.UNKNOWN != roles.roleOf(request.order());
     }
 
     /** Returns null while the request must wait. */
@@ -148,7 +170,11 @@ final class ChainRoleReader implements AutoCloseable
     {
         try
         {
-            readWhatIsLeft();
+            probeGaps();
+            try (EventFeed tail = tails.open(checkpoint(), this::onEvent))
+            {
+                pollUntil(tail, () -> readEventSeq, this::tryEnd);
+            }
         }
         catch (final TailHaltedException ex)
         {
@@ -166,37 +192,54 @@ final class ChainRoleReader implements AutoCloseable
         }
     }
 
-    /** Skips events only after no node and no archive has supplied them. */
-    private void readWhatIsLeft()
+    /** Starts over if an event that it has skipped can be read now. */
+    private void probeGaps()
     {
-        try (EventFeed tail = open(false))
+        final List<Gap> toProbe;
+        synchronized (this)
         {
-            readAll(tail);
+            toProbe = isProbingGaps ? List.copyOf(gaps) : List.of();
         }
-        catch (final TailHaltedException ex)
+        final boolean hasShrunk = toProbe.stream().anyMatch(this::hasShrunk);
+        synchronized (this)
         {
-            LOGGER.info("reading the chains of old orders from a node's oldest event: {}", ex.getMessage());
-            try (EventFeed tail = open(true))
+            isProbingGaps = false;
+            if (hasShrunk)
             {
-                readAll(tail);
+                roles = new ChainRoleProjection();
+                gaps.clear();
+                readEventSeq = 0;
+                position = 0;
+                chainHash = 0;
             }
         }
     }
 
-    private EventFeed open(final boolean skipsDeleted)
+    private boolean hasShrunk(final Gap gap)
     {
-        return tails.open(new Checkpoint(readEventSeq, position, chainHash), this::onEvent, skipsDeleted);
+        final MutableLong firstEventSeq = new MutableLong(Long.MAX_VALUE);
+        try (EventFeed tail = tails.open(gap.after(), (buffer, offset, length, eventSeq, endPosition, eventHash) ->
+            firstEventSeq.set(Math.min(firstEventSeq.get(), eventSeq))))
+        {
+            pollUntil(tail, firstEventSeq::get, () -> isClosed || Long.MAX_VALUE != firstEventSeq.get());
+        }
+        return firstEventSeq.get() < gap.nextEventSeq();
     }
 
-    private void readAll(final EventFeed tail)
+    private Checkpoint checkpoint()
+    {
+        return new Checkpoint(readEventSeq, position, chainHash);
+    }
+
+    private void pollUntil(final EventFeed tail, final LongSupplier eventSeq, final BooleanSupplier isDone)
     {
         long progressNs = clock.nanoTime();
-        while (!tryEnd())
+        while (!isDone.getAsBoolean())
         {
             final long beginNs = clock.nanoTime();
-            final long beginEventSeq = readEventSeq;
+            final long beginEventSeq = eventSeq.getAsLong();
             final int work = tail.poll(EVENT_LIMIT);
-            progressNs = beginEventSeq == readEventSeq ? progressNs : beginNs;
+            progressNs = beginEventSeq == eventSeq.getAsLong() ? progressNs : beginNs;
             // The tail itself halts only after half a minute, and never while a node is unreachable.
             if (beginNs - progressNs >= GONE_AFTER_NS && null != tail.refusal())
             {
@@ -237,6 +280,11 @@ final class ChainRoleReader implements AutoCloseable
         if (eventSeq != readEventSeq + 1)
         {
             roles.onGap();
+            gaps.add(new Gap(checkpoint(), eventSeq));
+            if (gaps.size() > MAX_GAPS)
+            {
+                gaps.remove();
+            }
         }
         roles.apply(buffer, offset);
         readEventSeq = eventSeq;

@@ -99,12 +99,9 @@ public final class ClusterConnection implements AutoCloseable
                     .handler(handler)
                     .leaderPresent(session::isConnected)
                     .preferredNode(agent::leaderId)), null != settings.eventArchive()));
-            agent.readChainsFrom((checkpoint, handler, skipsDeleted) ->
-            {
-                final Path archive = skipsDeleted ? null : settings.eventArchive();
-                return new EventTailFeed(EventTail.launch(tails.get().checkpoint(checkpoint).handler(handler)
-                    .eventArchive(archive).skipDeletedEvents(skipsDeleted)), null != archive);
-            });
+            agent.readChainsFrom((checkpoint, handler) -> new EventTailFeed(
+                EventTail.launch(tails.get().checkpoint(checkpoint).handler(handler).skipDeletedEvents(true)),
+                null != settings.eventArchive()));
             agent.attach(new ExchangeClientLink(client, guard), events);
             final IdleStrategy waking = wakeups.newAgent((streamId) -> true).timeoutNs(agent::idleTimeoutNs);
             runner = new AgentRunner(

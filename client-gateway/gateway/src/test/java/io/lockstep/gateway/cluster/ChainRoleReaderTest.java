@@ -110,12 +110,8 @@ class ChainRoleReaderTest
         failure = halts ? new TailHaltedException("deleted") : null;
         refusal = "deleted";
         read(3);
-        for (int tail = 1; tail <= 2; tail++)
-        {
-            final int count = tail;
-            Await.until("the tail is polled", () -> polledTailCount.get() >= count);
-            clock.advance(ChainRoleReader.GONE_AFTER_NS);
-        }
+        Await.until("the tail is polled", () -> polledTailCount.get() > 0);
+        clock.advance(ChainRoleReader.GONE_AFTER_NS);
         awaitRole(ChainRole.UNKNOWN);
 
         failure = null;
@@ -135,6 +131,24 @@ class ChainRoleReaderTest
 
         assertEquals(ChainRole.NONE, read(3).join());
         assertEquals(ChainRole.UNKNOWN, read(1).join());
+    }
+
+    @Test
+    void shouldStartOverOnlyIfSkippedEventsHaveTurnedUp()
+    {
+        deletedSeq = firstReplacementSeq - 1;
+        assertEquals(ChainRole.UNKNOWN, read(1).join());
+        Await.until("the run ends", () -> !reader.isRunning());
+
+        clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
+        assertEquals(ChainRole.UNKNOWN, read(1).join());
+        Await.until("the probe ends", () -> !reader.isRunning());
+        assertEquals(List.of(0L, 0L, model.eventSeq()), starts);
+
+        deletedSeq = 0;
+        assertEquals(ChainRole.UNKNOWN, read(1).getNow(null));
+        clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
+        assertEquals(ChainRole.FIRST, read(1).join());
     }
 
     @Test
@@ -164,12 +178,12 @@ class ChainRoleReaderTest
     }
 
     /** Delivers one event a poll. */
-    private EventFeed tail(final Checkpoint start, final EventHandler handler, final boolean skipsDeleted)
+    private EventFeed tail(final Checkpoint start, final EventHandler handler)
     {
         starts.add(start.eventSeq());
         return new EventFeed()
         {
-            private int next = (int)Math.max(start.eventSeq(), skipsDeleted ? deletedSeq : 0);
+            private int next = (int)Math.max(start.eventSeq(), deletedSeq);
             private boolean isPolled;
 
             @Override
@@ -177,10 +191,6 @@ class ChainRoleReaderTest
             {
                 polledTailCount.addAndGet(isPolled ? 0 : 1);
                 isPolled = true;
-                if (next < deletedSeq)
-                {
-                    throw new TailHaltedException("deleted");
-                }
                 if (null != failure)
                 {
                     throw failure;
