@@ -514,8 +514,9 @@ public final class EventTail implements AutoCloseable
 
         /**
          * Lets the tail skip events that neither a node nor the event archive supplies. It tries each node once, and
-         * continues after the oldest event that is left. The handler then sees a gap in {@code eventSeq}, which may end
-         * within a command. Default: false.
+         * continues after the oldest event that is left. Archive files before a missing one count as lost, because
+         * nothing links them to the current history. The handler sees a gap in {@code eventSeq}, which may end within
+         * a command. Default: false.
          */
         public Context skipDeletedEvents(final boolean skipsDeletedEvents)
         {

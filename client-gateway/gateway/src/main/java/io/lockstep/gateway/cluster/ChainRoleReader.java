@@ -34,10 +34,10 @@ final class ChainRoleReader implements AutoCloseable
     /** Requests wait only this long from the start of a run, because a FIX session's cancels queue behind them. */
     static final long WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     /**
-     * The events count as gone if a node rejects their replay, and no other supplies one for this long. The tail spends
-     * 5 s on each node that is down, and must get past them.
+     * The events count as gone if a node rejects their replay, and no other supplies one for this long. The tail must get
+     * past each node that is down, in 5 s, and past an event archive that hangs, in 30 s.
      */
-    static final long GONE_AFTER_NS = TimeUnit.SECONDS.toNanos(20);
+    static final long GONE_AFTER_NS = TimeUnit.SECONDS.toNanos(60);
     static final long RETRY_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChainRoleReader.class);
@@ -56,9 +56,11 @@ final class ChainRoleReader implements AutoCloseable
     private Thread thread;
     private boolean isRunning;
     private long startNs;
+    private long endNs;
     private long targetEventSeq;
     private boolean areEventsGone;
     private boolean isProbingGaps;
+    private long probedNs;
     private long position;
     private long chainHash;
     private volatile long readEventSeq;
@@ -92,15 +94,14 @@ final class ChainRoleReader implements AutoCloseable
     synchronized CompletableFuture<ChainRole> read(final OrderInfo closed, final long lastEventSeq)
     {
         final Request request = new Request(closed, lastEventSeq, new CompletableFuture<>());
-        final boolean isRetryDue = !isRunning && clock.nanoTime() - startNs >= RETRY_INTERVAL_NS;
-        if (isRetryDue && !gaps.isEmpty() && readEventSeq >= lastEventSeq && !isKnown(request))
+        if (!isRunning && !gaps.isEmpty() && !isKnown(request) && clock.nanoTime() - probedNs >= RETRY_INTERVAL_NS)
         {
             isProbingGaps = true;
         }
         if (!isDecided(request) && !isClosed)
         {
             targetEventSeq = Math.max(targetEventSeq, lastEventSeq);
-            if (!isRunning && (!areEventsGone || isRetryDue))
+            if (!isRunning && (!areEventsGone || clock.nanoTime() - endNs >= RETRY_INTERVAL_NS))
             {
                 isRunning = true;
                 startNs = clock.nanoTime();
@@ -204,6 +205,7 @@ final class ChainRoleReader implements AutoCloseable
         synchronized (this)
         {
             isProbingGaps = false;
+            probedNs = toProbe.isEmpty() ? probedNs : clock.nanoTime();
             if (hasShrunk)
             {
                 roles = new ChainRoleProjection();
@@ -222,6 +224,10 @@ final class ChainRoleReader implements AutoCloseable
             firstEventSeq.set(Math.min(firstEventSeq.get(), eventSeq))))
         {
             pollUntil(tail, firstEventSeq::get, () -> isClosed || Long.MAX_VALUE != firstEventSeq.get());
+        }
+        catch (final TailHaltedException ex)
+        {
+            LOGGER.info("cannot look for the events after {}: {}", gap.after().eventSeq(), ex.getMessage());
         }
         return firstEventSeq.get() < gap.nextEventSeq();
     }
@@ -262,10 +268,11 @@ final class ChainRoleReader implements AutoCloseable
 
     private synchronized void end(final boolean isGone)
     {
-        if (Thread.currentThread() == thread)
+        if (Thread.currentThread() == thread && isRunning)
         {
             areEventsGone |= isGone;
             isRunning = false;
+            endNs = clock.nanoTime();
         }
     }
 
@@ -280,6 +287,7 @@ final class ChainRoleReader implements AutoCloseable
         if (eventSeq != readEventSeq + 1)
         {
             roles.onGap();
+            probedNs = clock.nanoTime();
             gaps.add(new Gap(checkpoint(), eventSeq));
             if (gaps.size() > MAX_GAPS)
             {

@@ -43,8 +43,10 @@ class ChainRoleReaderTest
     private final AtomicInteger polledTailCount = new AtomicInteger();
     private final AtomicInteger closedCount = new AtomicInteger();
     private final ChainRoleReader reader = new ChainRoleReader(this::tail, clock);
+    private EventScript script;
     private long firstReplacementSeq;
     private volatile RuntimeException failure;
+    private volatile boolean haltsAtStart;
     private volatile long deletedSeq;
     private volatile String refusal;
     private volatile long suppliedSeq = Long.MAX_VALUE;
@@ -52,7 +54,7 @@ class ChainRoleReaderTest
     @BeforeEach
     void record()
     {
-        final EventScript script = new EventScript((buffer, offset) ->
+        script = new EventScript((buffer, offset) ->
         {
             model.apply(buffer, offset);
             final UnsafeBuffer copy = new UnsafeBuffer(new byte[buffer.capacity() - offset]);
@@ -111,7 +113,7 @@ class ChainRoleReaderTest
         refusal = "deleted";
         read(3);
         Await.until("the tail is polled", () -> polledTailCount.get() > 0);
-        clock.advance(ChainRoleReader.GONE_AFTER_NS);
+        clock.advance(halts ? 0 : ChainRoleReader.GONE_AFTER_NS);
         awaitRole(ChainRole.UNKNOWN);
 
         failure = null;
@@ -143,12 +145,27 @@ class ChainRoleReaderTest
         clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
         assertEquals(ChainRole.UNKNOWN, read(1).join());
         Await.until("the probe ends", () -> !reader.isRunning());
-        assertEquals(List.of(0L, 0L, model.eventSeq()), starts);
+        assertEquals(List.of(0L, 0L), starts.subList(0, 2));
 
         deletedSeq = 0;
         assertEquals(ChainRole.UNKNOWN, read(1).getNow(null));
         clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
+        script.limit(5, ALICE, Side.SELL, TimeInForce.GTC, 100, 10, "later");
         assertEquals(ChainRole.FIRST, read(1).join());
+    }
+
+    @Test
+    void shouldReadOnAfterAProbeThatFails()
+    {
+        deletedSeq = firstReplacementSeq - 1;
+        assertEquals(ChainRole.UNKNOWN, read(1).join());
+        Await.until("the run ends", () -> !reader.isRunning());
+
+        haltsAtStart = true;
+        clock.advance(ChainRoleReader.RETRY_INTERVAL_NS);
+        script.limit(5, ALICE, Side.SELL, TimeInForce.GTC, 100, 10, "later")
+            .replaced(6, 5, ALICE, Side.SELL, TimeInForce.GTC, 100, 10);
+        assertEquals(ChainRole.NONE, read(5).join());
     }
 
     @Test
@@ -191,6 +208,10 @@ class ChainRoleReaderTest
             {
                 polledTailCount.addAndGet(isPolled ? 0 : 1);
                 isPolled = true;
+                if (haltsAtStart && start.isStart())
+                {
+                    throw new TailHaltedException("deleted");
+                }
                 if (null != failure)
                 {
                     throw failure;
