@@ -66,6 +66,21 @@ final class DataGate
         return State.INTACT == current.state() && !marker.exists() ? ElectionJoinGate.STARTS : ElectionJoinGate.DAMAGED;
     }
 
+    /** Call it before the peers can ask. A new cluster's node would else pass for one with a log, and hold them up. */
+    void verifyIfEmpty()
+    {
+        if (!hasFiles())
+        {
+            repair();
+        }
+    }
+
+    private boolean hasFiles()
+    {
+        return NodeDataCopier.FOLDERS.stream().map(dataDir::resolve).anyMatch(Files::exists) ||
+            Files.exists(dataDir.resolve(Watermark.FILE));
+    }
+
     /** Verifies the data, and repairs what the peers allow. It does nothing if that is done, or was just tried. */
     void repair()
     {
@@ -235,8 +250,7 @@ final class DataGate
 
     private void setAside()
     {
-        if (NodeDataCopier.FOLDERS.stream().map(dataDir::resolve).anyMatch(Files::exists) ||
-            Files.exists(dataDir.resolve(Watermark.FILE)))
+        if (hasFiles())
         {
             NodeLog.LOG.warn("the node's data is set aside in {}", new SetAsideStore(dataDir).moveAll());
         }

@@ -73,6 +73,7 @@ final class ElectionJoinGate
             return true;
         }
 
+        data.verifyIfEmpty();
         final String waiting =
             "waits until " + required + " other nodes run and one of them leads (start.requires.peers)";
         final AtomicReference<String> reason = new AtomicReference<>(waiting);

@@ -142,6 +142,24 @@ class ElectionJoinGateTest
         assertEquals(isOpen, ElectionJoinGate.isOpen(required, standings(standings)));
     }
 
+    @Test
+    void shouldNotPassForANodeWithALogAtItsFirstStart()
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            final NodeConfiguration configuration = configuration(cluster, 0);
+            final CompletableFuture<Boolean> gate = start(configuration);
+            String first = "";
+            while (first.isEmpty() && !gate.isDone())
+            {
+                first = PeerHttpClient.get(configuration.self(), ElectionJoinGate.PAGE).trim();
+            }
+            isStopping.set(true);
+            assertFalse(gate.join());
+            assertEquals(ElectionJoinGate.EMPTY, first);
+        }
+    }
+
     /** No peer serves a status here, so none is a confirmed leader. */
     @ParameterizedTest
     @CsvSource({
