@@ -17,6 +17,7 @@ public final class OrderedNominationDelay extends Random
     private static final double STAND_BACK = 4;
     /** A preference lapses if its election does not come, so that it cannot delay a later failover. */
     private static final long PREFERENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long FIRST_PREFERENCE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long NEVER = -1;
     private static final long serialVersionUID = 2;
 
@@ -34,6 +35,16 @@ public final class OrderedNominationDelay extends Random
     {
         this.memberId = memberId;
         this.electionCount = electionCount;
+    }
+
+    /**
+     * Lets member 0 go first in this node's first election, also if it is the last to start and has yet to compare its
+     * clock. Consumers try that member first, and a follower that serves them costs more processor time.
+     */
+    public OrderedNominationDelay withoutLog(final boolean hasNoLog)
+    {
+        preference = hasNoLog ? new Preference(0, 1, System.nanoTime() + FIRST_PREFERENCE_NS) : null;
+        return this;
     }
 
     /** Lets a member go first in the next election. The others stand only if it does not. */

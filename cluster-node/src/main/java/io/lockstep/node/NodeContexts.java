@@ -25,6 +25,7 @@ import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.LogBufferAllocator;
 import io.lockstep.aeronpatch.LogPositionReader;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
+import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.SetupFrameResender;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
@@ -297,7 +298,8 @@ final class NodeContexts implements StorageContext
             .leaderHeartbeatIntervalNs(configuration.peers().heartbeatIntervalNs())
             .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
             .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(20))
-            .random(new OrderedNominationDelay(configuration.nodeId(), () -> context.electionCounter().get()))
+            .random(new OrderedNominationDelay(configuration.nodeId(), () -> context.electionCounter().get())
+                .withoutLog(!RecordingLogFile.exists(clusterDir)))
             .startupCanvassTimeoutNs(Math.max(TimeUnit.SECONDS.toNanos(5), 2 * leaderTimeoutNs))
             .authenticatorSupplier(() -> ChallengeAuthenticator.ofCluster(principals, featureLevel))
             .authorisationServiceSupplier(() -> ClusterAuthorisation.INSTANCE)

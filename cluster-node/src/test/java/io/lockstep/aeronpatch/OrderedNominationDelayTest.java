@@ -42,6 +42,16 @@ class OrderedNominationDelayTest
     }
 
     @Test
+    void shouldWaitForMemberZeroOnlyInTheFirstElectionOfANewCluster()
+    {
+        assertEquals(0.1, new OrderedNominationDelay(1, electionCount::get).withoutLog(false).nextDouble());
+        final OrderedNominationDelay order = new OrderedNominationDelay(1, electionCount::get).withoutLog(true);
+        assertTrue(order.nextDouble() > 1);
+        electionCount.incrementAndGet();
+        assertEquals(0.1, order.nextDouble());
+    }
+
+    @Test
     void shouldLeaveItToChanceWhenTheFirstWasNotElected()
     {
         final OrderedNominationDelay order = new OrderedNominationDelay(0, electionCount::get);
