@@ -63,8 +63,6 @@ public final class CqlSink implements EventSink
 
     private static final Logger LOG = LoggerFactory.getLogger(CqlSink.class);
     private static final int MAX_TRADE_REQUESTS = 128;
-    /** The other tables yield once the trades have been a full batch behind for this long. */
-    private static final long LATE_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long WRITE_POLL_MS = 20;
 
     private final SettlementConfiguration configuration;
@@ -75,6 +73,7 @@ public final class CqlSink implements EventSink
     private final CqlWriterLease fence;
     private final KeyRange range;
     private final TradeRowBuilder trades;
+    private final TradePriorityGate priority = new TradePriorityGate(System::nanoTime);
     private EventFeed feed;
     private CqlSession session;
     private StatementRunner runner;
@@ -94,8 +93,6 @@ public final class CqlSink implements EventSink
     private long storedSyncedSeq;
     private UnsyncedEventRewriter rewriter;
     private long openedSeq;
-    private long onTimeNs;
-    private boolean wasBehind;
     /** The last event whose trade and balances are acknowledged. */
     private volatile Mark appended;
     /** The count of node changes for which a rewrite has begun. */
@@ -280,7 +277,6 @@ public final class CqlSink implements EventSink
     {
         tradesSynced = new SyncedPositionTracker(progress.tradesOnDisk(store.tradesId()), store.syncDelayNs());
         openedSeq = appended.eventSeq();
-        onTimeNs = System.nanoTime();
         hasChain = 0 != appended.position().chainId();
         main = new MainWriter(status.position(), progress.mainSeq());
         tables = new TableWatcher(new WitnessStore(session, configuration, range));
@@ -340,6 +336,12 @@ public final class CqlSink implements EventSink
         public void renew()
         {
             fence.renew();
+        }
+
+        @Override
+        public void awaitTurn() throws InterruptedException
+        {
+            priority.awaitTurn();
         }
 
         @Override
@@ -455,15 +457,29 @@ public final class CqlSink implements EventSink
             requireChain(batch.get(0));
             final SettlementEvent last = batch.get(batch.size() - 1);
             tables.onSending(last.eventSeq());
-            statements.send(trades.map(batch, store.hasBalancesWithTrades()),
-                RowBatch.timeOfLast(batch), Instant.now(), runner::send);
-            runner.await();
+            store(trades.map(batch, store.hasBalancesWithTrades()), RowBatch.timeOfLast(batch));
             failPoints.accept(FailPoint.TRADES_DURABLE);
             onAppended(batch);
         }
         catch (final SinkHaltedException ex)
         {
             throw unlessKeyspaceIsGone(ex);
+        }
+    }
+
+    private void store(final List<Row> rows, final Instant lastEvent) throws InterruptedException
+    {
+        priority.onTradesBegun();
+        boolean isStored = false;
+        try
+        {
+            statements.send(rows, lastEvent, Instant.now(), runner::send);
+            runner.await();
+            isStored = true;
+        }
+        finally
+        {
+            priority.onTradesEnded(isStored && !rows.isEmpty());
         }
     }
 
@@ -486,12 +502,7 @@ public final class CqlSink implements EventSink
         // This write is not awaited here: the next append() or check() awaits it.
         runner.send(progressStatement(store.tradesId(), appended.position()));
         rewriter.onStored(appended.eventSeq());
-        final long nowNs = System.nanoTime();
-        final boolean isBehind = null != feed && batch.size() > 1 &&
-            feed.journal().lastEventSeq() - appended.eventSeq() >= configuration.batchMaxEvents();
-        onTimeNs = isBehind && wasBehind ? onTimeNs : nowNs;
-        wasBehind = isBehind;
-        projections.onTrades(appended.eventSeq(), nowNs - onTimeNs > LATE_AFTER_NS);
+        projections.onTrades(appended.eventSeq());
         if (null == feed)
         {
             supervise(nodes.current(), null);
@@ -588,9 +599,11 @@ public final class CqlSink implements EventSink
         {
             return synced;
         }
-        fence.renew();
+        // The next trades wait for these requests.
+        priority.onTradesBegun();
         try
         {
+            fence.renew();
             main.requireSound();
             runner.await();
             final NodeWatcher.Nodes now = nodes.poll();
@@ -610,6 +623,10 @@ public final class CqlSink implements EventSink
         catch (final SinkHaltedException ex)
         {
             throw unlessKeyspaceIsGone(ex);
+        }
+        finally
+        {
+            priority.onTradesEnded(false);
         }
         return synced;
     }

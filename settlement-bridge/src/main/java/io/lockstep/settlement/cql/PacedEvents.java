@@ -10,14 +10,11 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Cuts the events of a pass into batches, and decides when each is due. Single-threaded. */
 final class PacedEvents implements BatchPipeline.Source, AutoCloseable
 {
-    /** A pass that yields still takes a batch this often, so that its position shows that it is alive. */
-    private static final long YIELD_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MAX_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(2);
     /** The nodes deliver events in small portions, which are gathered for this long. */
@@ -26,7 +23,6 @@ final class PacedEvents implements BatchPipeline.Source, AutoCloseable
     private final EventFeed.Cursor cursor;
     private final Semaphore wakeUps = new Semaphore(0);
     private final LongSupplier limit;
-    private final BooleanSupplier mustYield;
     private final int maxEvents;
     private final long intervalNs;
     private final long singlyUntil;
@@ -43,17 +39,15 @@ final class PacedEvents implements BatchPipeline.Source, AutoCloseable
         final SettlementConfiguration configuration,
         final SinkPosition after,
         final LongSupplier limit,
-        final BooleanSupplier mustYield,
         final long singlyUntil)
     {
         cursor = feed.after(after);
         readSeq = after.eventSeq();
         this.limit = limit;
-        this.mustYield = mustYield;
         this.singlyUntil = singlyUntil;
         maxEvents = configuration.batchMaxEvents();
         intervalNs = TimeUnit.MILLISECONDS.toNanos(configuration.cqlBatchIntervalMs());
-        batchNs = System.nanoTime() - Math.max(intervalNs, YIELD_NS);
+        batchNs = System.nanoTime() - intervalNs;
     }
 
     @Override
@@ -62,7 +56,7 @@ final class PacedEvents implements BatchPipeline.Source, AutoCloseable
         final long available = limit.getAsLong() - readSeq;
         final boolean isSingle = readSeq < singlyUntil;
         final boolean isFull = available >= maxEvents;
-        final long pauseNs = isSingle ? 0 : Math.max(isFull ? 0 : intervalNs, mustYield.getAsBoolean() ? YIELD_NS : 0);
+        final long pauseNs = isSingle || isFull ? 0 : intervalNs;
         final long nowNs = System.nanoTime();
         idleNs = available <= 0 ? MAX_IDLE_NS : Math.min(MAX_IDLE_NS, batchNs + pauseNs - nowNs);
         if (idleNs > 0 || isBusy && (readSeq <= singlyUntil || !isFull))

@@ -31,8 +31,8 @@ final class ProjectionPass implements BatchPipeline.Target
         /** Returns the last event that a pass with these groups may read. */
         long limit(boolean isFilling);
 
-        /** Returns whether trades need the store's capacity. */
-        boolean areTradesLate();
+        /** Blocks while trades need the store's capacity. */
+        void awaitTurn() throws InterruptedException;
 
         /** Throws unless this bridge may still write the groups. */
         void renew(List<GroupProgress> groups);
@@ -131,7 +131,7 @@ final class ProjectionPass implements BatchPipeline.Target
             null == store.feed() ? 0 : group.acknowledged().eventSeq())));
         final boolean isFilling = groups.stream().allMatch((group) -> group.phase().isFilling());
         events = null == store.feed() ? null : new PacedEvents(
-            store.feed(), store.configuration(), given, () -> host.limit(isFilling), host::areTradesLate, singlyUntil);
+            store.feed(), store.configuration(), given, () -> host.limit(isFilling), singlyUntil);
         pipeline = new BatchPipeline(events, this, runner);
         thread = Threads.daemon(name, this::run);
     }
@@ -228,7 +228,11 @@ final class ProjectionPass implements BatchPipeline.Target
         if (!rows.isEmpty())
         {
             unsynced.onWrite(rows);
-            statements.send(rows, RowBatch.timeOfLast(List.of(last)), Instant.now(), to::send);
+            statements.send(rows, RowBatch.timeOfLast(List.of(last)), Instant.now(), (request) ->
+            {
+                host.awaitTurn();
+                to.send(request);
+            });
         }
         final long sentSeq = given.eventSeq();
         return (next) ->

@@ -48,6 +48,8 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     {
         void renew();
 
+        void awaitTurn() throws InterruptedException;
+
         void sendMain(StatementRunner runner) throws InterruptedException;
     }
 
@@ -68,7 +70,6 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     private final long closeEvents;
     private volatile long tradesSeq;
     private volatile long provenSeq;
-    private volatile boolean areTradesLate;
     private volatile boolean hasEndedPass;
     private volatile long repairedChangeCount;
     private long noticedChangeCount;
@@ -224,11 +225,10 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     }
 
     /** Lets the groups read up to an event whose trades are stored. The caller has checked its chain. */
-    void onTrades(final long eventSeq, final boolean isLate)
+    void onTrades(final long eventSeq)
     {
         tradesSeq = eventSeq;
         provenSeq = eventSeq;
-        areTradesLate = isLate;
         unproven = null;
         passes.forEach(ProjectionPass::wake);
     }
@@ -710,9 +710,12 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     }
 
     @Override
-    public boolean areTradesLate()
+    public void awaitTurn() throws InterruptedException
     {
-        return areTradesLate;
+        if (null != trades)
+        {
+            trades.awaitTurn();
+        }
     }
 
     @Override

@@ -1,0 +1,62 @@
+package io.lockstep.settlement.cql;
+
+import org.agrona.concurrent.NanoClock;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Holds back the requests of the other tables while a batch of trades is slow. A busy store serves requests in turn, so
+ * the trades would wait behind ten times as many rows. Each batch leaves the gate open at first, so no table starves.
+ * Thread-safe.
+ */
+final class TradePriorityGate
+{
+    static final long MIN_GRACE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** Trades that take longer wait for something else than the store's capacity. */
+    static final long MAX_CLOSED_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final NanoClock clock;
+    private boolean isWriting;
+    private long beginNs;
+    /** Stands for the round trip, which is long for a distant store even if that is idle. */
+    private long quickestNs = MAX_CLOSED_NS;
+    private long graceNs = MIN_GRACE_NS;
+
+    TradePriorityGate(final NanoClock clock)
+    {
+        this.clock = clock;
+    }
+
+    synchronized void onTradesBegun()
+    {
+        isWriting = true;
+        beginNs = clock.nanoTime();
+    }
+
+    synchronized void onTradesEnded(final boolean hasStoredRows)
+    {
+        if (hasStoredRows)
+        {
+            quickestNs = Math.min(quickestNs, clock.nanoTime() - beginNs);
+            graceNs = Math.max(MIN_GRACE_NS, 2 * quickestNs);
+        }
+        isWriting = false;
+        notifyAll();
+    }
+
+    /** Blocks until another table may send a request. */
+    synchronized void awaitTurn() throws InterruptedException
+    {
+        for (long waitNs = closedForNs(); waitNs > 0; waitNs = closedForNs())
+        {
+            TimeUnit.NANOSECONDS.timedWait(this, waitNs);
+        }
+    }
+
+    /** Returns the longest time for which the gate stays closed; 0 if it is open. */
+    synchronized long closedForNs()
+    {
+        final long closedNs = clock.nanoTime() - beginNs - graceNs;
+        return isWriting && closedNs >= 0 ? Math.max(0, MAX_CLOSED_NS - closedNs) : 0;
+    }
+}
