@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Decides whether a run held its rate. */
 final class HoldJudge
 {
-    /** A gateway that is this far behind is not normal. */
+    /** A gateway or a trade's row that is this far behind is not normal. */
     static final long LAG_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long GROWTH_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -43,6 +43,11 @@ final class HoldJudge
         }
         addLatency(reasons, "orders", outcome.answers());
         addLatency(reasons, "cancels", outcome.cancels());
+        final long tradeRowsNs = null == outcome.tradeRows() ? 0 : outcome.tradeRows().getValueAtPercentile(P99);
+        if (tradeRowsNs >= LAG_LIMIT_NS)
+        {
+            reasons.add(format("p99 of the trade rows is %.1f s, not under 1 s", tradeRowsNs / 1e9));
+        }
         lags.forEach((name, series) ->
         {
             if (LagSampler.GATEWAY.equals(name) && series.maxNs() >= LAG_LIMIT_NS)

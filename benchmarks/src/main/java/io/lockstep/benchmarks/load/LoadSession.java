@@ -44,6 +44,7 @@ public final class LoadSession implements AutoCloseable
      * @param cancels latency from a cancel's scheduled time to its response, in nanoseconds.
      * @param fills latency from a taker's scheduled time to the report of its first fill, in nanoseconds.
      * @param ages latency from a trade to its delivery to a subscriber, in nanoseconds; null without subscribers.
+     * @param tradeRows latency from an order to the row of its trade, in nanoseconds; null without {@code --rows}.
      */
     public record Outcome(
         ResultCollector lines,
@@ -53,7 +54,8 @@ public final class LoadSession implements AutoCloseable
         Histogram answers,
         Histogram cancels,
         Histogram fills,
-        Histogram ages)
+        Histogram ages,
+        Histogram tradeRows)
     {
         /** Returns the reason why the rate was not sustained, or null if it was. */
         String failure()
@@ -260,20 +262,20 @@ public final class LoadSession implements AutoCloseable
                 startedMs, endedMs, histograms(result, rows, readers));
             lines.add("histogram", options.histogramFile.toString());
         }
-        return conclude(plan, result, rows, lines, voidReasons, catchUpNs);
+        return conclude(plan, result, ages, lines, voidReasons, catchUpNs);
     }
 
     private Outcome conclude(
         final LoadPlan plan,
         final LoadResult result,
-        final StoreLatencyTracker rows,
+        final SettlementLatencyTracker ages,
         final ResultCollector lines,
         final List<String> voidReasons,
         final long catchUpNs) throws IOException
     {
         if (null != options.plotFile && !(options.isHolding && options.isFindingMax))
         {
-            plot(plan, result, rows, voidReasons.isEmpty()).write(options.plotFile);
+            plot(plan, result, null == ages ? null : ages.rows(), voidReasons.isEmpty()).write(options.plotFile);
             lines.add("plot", options.plotFile.toString());
         }
         lines.add("result", voidReasons.isEmpty() ? "valid" : "void");
@@ -283,7 +285,7 @@ public final class LoadSession implements AutoCloseable
         }
         return new Outcome(
             lines, voidReasons, result.rejectCount(), catchUpNs, result.ack, result.cancel, result.trade,
-            null == readers ? null : readers.ages());
+            null == readers ? null : readers.ages(), null == ages ? null : ages.tradeRowsNs());
     }
 
     /** Funds the accounts, and keeps a number of orders in flight through the warm-up and the measured time. */

@@ -48,6 +48,11 @@ final class SettlementLatencyTracker implements OrderEventListener
         return rows;
     }
 
+    Histogram tradeRowsNs()
+    {
+        return tradeRows.rows();
+    }
+
     boolean isComplete()
     {
         return 0 == records.missing() + tradeRows.missing() + rows.missing();

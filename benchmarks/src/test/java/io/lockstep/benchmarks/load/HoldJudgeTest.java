@@ -29,7 +29,9 @@ class HoldJudgeTest
         final Histogram latenciesNs = new Histogram(4);
         latenciesNs.recordValueWithCount(TimeUnit.MILLISECONDS.toNanos(p99Ms), 99);
         latenciesNs.recordValue(TimeUnit.SECONDS.toNanos(5));
-        return new LoadSession.Outcome(null, voidReasons, rejects, 0, latenciesNs, latenciesNs, null, null);
+        final Histogram rowsNs = new Histogram(4);
+        rowsNs.recordValue(TimeUnit.MILLISECONDS.toNanos(10 * p99Ms));
+        return new LoadSession.Outcome(null, voidReasons, rejects, 0, latenciesNs, latenciesNs, null, null, rowsNs);
     }
 
     @Test
@@ -54,6 +56,7 @@ class HoldJudgeTest
                 "2 rejected",
                 "p99 of the orders is 100 ms, not under 100 ms",
                 "p99 of the cancels is 100 ms, not under 100 ms",
+                "p99 of the trade rows is 1.0 s, not under 1 s",
                 "the gateway lagged 1.0 s, not under 1 s",
                 "the bridge lag grew by 0.6 s, over 0.5 s",
                 "no node completed a snapshot within the run",
