@@ -11,8 +11,9 @@ final class WatchOptions
 {
     @Option(names = "--hold", arity = "0..1", fallbackValue = "600", paramLabel = "S",
         description = "Check that --rate is held for S seconds, 600 if omitted: p99 under 100 ms, no reject or " +
-            "unknown outcome, no growing lag, and a snapshot within the run. With --find-max, find the highest such " +
-            "rate; --plot then draws latency against rate.")
+            "unknown outcome, no growing lag, and a snapshot within the run. With --rows, trade rows must be under " +
+            "1 s old at p99. With --find-max, find the highest such rate; --plot then draws latency against " +
+            "rate.")
     Long holdS;
 
     @Option(names = "--probe", defaultValue = "20", paramLabel = "S",
