@@ -5,6 +5,8 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.model.HistoryStore.Dropped;
+import io.lockstep.gateway.model.history.HistoryQuery;
 import io.lockstep.gateway.store.CqlHistoryStore;
 import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.projection.compact.CompactLayout;
@@ -669,11 +671,30 @@ class ProjectionsTest
         }
         assertVerified(4_000);
         assertEquals(3_000 / CompactLayout.BLOCK_EVENTS + 1, number("SELECT count(*) FROM KS.event_blocks"));
+        assertRejectsTransfersWithoutEitherLayout(3_000);
 
         // A rebuild by release 0.7.0 drops the positions, and leaves the blocks.
         store.run("TRUNCATE " + keyspace + ".settlement_progress");
         store.run("TRUNCATE " + keyspace + ".history_progress");
         assertHalts("before a rebuild", COMPACT);
+    }
+
+    /** The ledger is being filled, and the compact tables were emptied after the change back. */
+    private void assertRejectsTransfersWithoutEitherLayout(final int compactSeq)
+    {
+        final long chainId = events.get(0).chainId();
+        store.run("UPDATE " + keyspace + ".settlement_progress SET chain_id = '" + Long.toUnsignedString(chainId) +
+            "', event_seq = " + compactSeq + " WHERE id = 'pages'");
+        store.run("UPDATE " + keyspace + ".history_progress SET event_seq = 1 WHERE id = 'ledger'");
+        compactRows(events.subList(0, compactSeq)).stream()
+            .filter((row) -> CompactKey.ofBlock(CompactLayout.blockOf(compactSeq)).equals(row.key()))
+            .forEach(stored()::lose);
+        try (CqlHistoryStore history = CqlHistoryStoreTest.open(store.direct(SecuredStore.GATEWAY, keyspace)))
+        {
+            assertTrue(history.isThere());
+            assertEquals(503, assertThrows(ApiException.class, () -> history.internalMovements(
+                1, 0, HistoryQuery.newest(0, 10), (any) -> true, new Dropped(chainId, 1_000, 0))).httpStatus());
+        }
     }
 
     private void assertHalts(final String reason, final String... settings) throws Exception

@@ -136,8 +136,13 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
         final StoredPositions positions = StoredPositions.read(store, dropped.chainId());
         if (positions.choosesCompact(dropped, (mainSeq) -> HistoryCoverage.requireLedger(store, mainSeq)))
         {
-            return StoredTransferReader.find(
-                store, accountId, assetId, query, filter, dropped, new QueryTimeout(clock));
+            final QueryTimeout timeout = new QueryTimeout(clock);
+            if (positions.compactSeq() < positions.mainSeq())
+            {
+                // The position outlives tables that were emptied after a change of layout. This throws if they were.
+                OpenWindowCache.windowSeq(new PageStore(store, timeout), positions.compactSeq());
+            }
+            return StoredTransferReader.find(store, accountId, assetId, query, filter, dropped, timeout);
         }
         return new StoredLedgerReader(store, accountId, new QueryTimeout(clock)).find(assetId, query, filter, dropped);
     }
