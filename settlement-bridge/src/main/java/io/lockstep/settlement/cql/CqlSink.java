@@ -479,7 +479,7 @@ public final class CqlSink implements EventSink
         }
         finally
         {
-            priority.onTradesEnded(isStored && !rows.isEmpty());
+            priority.onEnded(isStored && !rows.isEmpty());
         }
     }
 
@@ -599,8 +599,7 @@ public final class CqlSink implements EventSink
         {
             return synced;
         }
-        // The next trades wait for these requests.
-        priority.onTradesBegun();
+        priority.onCheckBegun();
         try
         {
             fence.renew();
@@ -626,7 +625,7 @@ public final class CqlSink implements EventSink
         }
         finally
         {
-            priority.onTradesEnded(false);
+            priority.onEnded(false);
         }
         return synced;
     }

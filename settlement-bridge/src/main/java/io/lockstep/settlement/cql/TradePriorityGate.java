@@ -15,12 +15,15 @@ final class TradePriorityGate
     /** Trades that take longer wait for something else than the store's capacity. */
     static final long MAX_CLOSED_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int ROUND_TRIPS_OF_CHECK = 5;
+
     private final NanoClock clock;
     private boolean isWriting;
     private long beginNs;
     /** Stands for the round trip, which is long for a distant store even if that is idle. */
-    private long quickestNs = MAX_CLOSED_NS;
-    private long graceNs = MIN_GRACE_NS;
+    private long quickestNs;
+    private long graceNs;
+    private boolean hasStoredSinceCheck;
 
     TradePriorityGate(final NanoClock clock)
     {
@@ -29,16 +32,33 @@ final class TradePriorityGate
 
     synchronized void onTradesBegun()
     {
-        isWriting = true;
-        beginNs = clock.nanoTime();
+        begin(1);
     }
 
-    synchronized void onTradesEnded(final boolean hasStoredRows)
+    /** The writer of trades renews its lease and records positions, so the next trades wait for that. */
+    synchronized void onCheckBegun()
+    {
+        if (hasStoredSinceCheck)
+        {
+            hasStoredSinceCheck = false;
+            begin(ROUND_TRIPS_OF_CHECK);
+        }
+    }
+
+    private void begin(final int roundTrips)
+    {
+        isWriting = true;
+        beginNs = clock.nanoTime();
+        graceNs = Math.max(MIN_GRACE_NS, (roundTrips + 1) * quickestNs);
+    }
+
+    synchronized void onEnded(final boolean hasStoredRows)
     {
         if (hasStoredRows)
         {
-            quickestNs = Math.min(quickestNs, clock.nanoTime() - beginNs);
-            graceNs = Math.max(MIN_GRACE_NS, 2 * quickestNs);
+            final long durationNs = clock.nanoTime() - beginNs;
+            quickestNs = 0 == quickestNs ? durationNs : Math.min(quickestNs, durationNs);
+            hasStoredSinceCheck = true;
         }
         isWriting = false;
         notifyAll();

@@ -33,11 +33,30 @@ class TradePriorityGateTest
     {
         gate.onTradesBegun();
         clock.advance(MILLISECONDS.toNanos(earlierMs));
-        gate.onTradesEnded(hadRows);
+        gate.onEnded(hadRows);
 
         gate.onTradesBegun();
         clock.advance(MILLISECONDS.toNanos(ageMs));
         assertEquals(MILLISECONDS.toNanos(closedMs), gate.closedForNs());
+    }
+
+    @Test
+    void shouldAllowACheckItsRoundTripsAndIgnoreItWithoutTrades()
+    {
+        gate.onTradesBegun();
+        clock.advance(MILLISECONDS.toNanos(80));
+        gate.onEnded(true);
+
+        gate.onCheckBegun();
+        clock.advance(MILLISECONDS.toNanos(479));
+        assertEquals(0, gate.closedForNs());
+        clock.advance(MILLISECONDS.toNanos(1));
+        assertEquals(TradePriorityGate.MAX_CLOSED_NS, gate.closedForNs());
+        gate.onEnded(false);
+
+        gate.onCheckBegun();
+        clock.advance(MILLISECONDS.toNanos(480));
+        assertEquals(0, gate.closedForNs());
     }
 
     @Test
@@ -55,7 +74,7 @@ class TradePriorityGateTest
         await().until(() -> Thread.State.TIMED_WAITING == thread.getState());
         assertFalse(table.isDone());
 
-        gate.onTradesEnded(true);
+        gate.onEnded(true);
         table.get();
     }
 }
