@@ -34,8 +34,8 @@ final class ChainRoleReader implements AutoCloseable
     /** Requests wait only this long from the start of a run, because a FIX session's cancels queue behind them. */
     static final long WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     /**
-     * The events count as gone if a node rejects their replay, and no other supplies one for this long. The tail must get
-     * past each node that is down, in 5 s, and past an event archive that hangs, in 30 s.
+     * The events count as gone if a node rejects their replay, and no other supplies one for this long. The tail must
+     * get past each node that is down, in 5 s, and past an event archive that hangs, in 30 s.
      */
     static final long GONE_AFTER_NS = TimeUnit.SECONDS.toNanos(60);
     static final long RETRY_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
