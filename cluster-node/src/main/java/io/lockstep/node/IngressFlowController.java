@@ -27,6 +27,8 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
 
     /** A window is the mean of the last one and of the last round's estimate, so this at most doubles it. */
     private static final int GROWTH = 3;
+    /** Small, quick rounds leave this much for the next burst. More would let a flood of costly commands in at once. */
+    private static final long KEPT_WINDOW_BYTES = 128 * 1024;
     private static final long NO_ROUND = -1;
     private static final long UNCOMMITTED = -1;
 
@@ -42,6 +44,10 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
     private long roundBytes;
     private long roundStartNs;
     private long commitDurationNs;
+    private long lastApplied;
+    private long lastProgressNs;
+    /** The longest time after the round's commit in which the service applied nothing. */
+    private long stallNs;
     private long quantaRenewedNs;
     private boolean isHolding;
     private boolean hasHeld;
@@ -131,6 +137,7 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
             roundBytes = backlogBytes;
             roundStartNs = nowNs;
             commitDurationNs = UNCOMMITTED;
+            stallNs = 0;
         }
     }
 
@@ -141,14 +148,32 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
         if (UNCOMMITTED == commitDurationNs && (hasEnded || commitPosition.getAsLong() >= roundEndPosition))
         {
             commitDurationNs = durationNs;
+            lastProgressNs = nowNs;
+        }
+        if (applied != lastApplied)
+        {
+            lastApplied = applied;
+            lastProgressNs = nowNs;
+        }
+        if (UNCOMMITTED != commitDurationNs)
+        {
+            stallNs = Math.max(stallNs, nowNs - lastProgressNs);
         }
         if (hasEnded)
         {
-            final boolean hasSpareCapacity = durationNs - commitDurationNs < TARGET_WAIT_NS / 2;
-            final double scale = hasSpareCapacity ? GROWTH : (double)(commitDurationNs + TARGET_WAIT_NS) / durationNs;
-            windowBytes = Math.max(MIN_WINDOW_BYTES, (windowBytes + (long)(scale * roundBytes)) / 2);
+            resizeWindow(durationNs);
             roundEndPosition = NO_ROUND;
         }
+    }
+
+    /** A smaller window would shorten neither the commit nor the service's wait for a core, but lower the rate. */
+    private void resizeWindow(final long durationNs)
+    {
+        final long fixedNs = commitDurationNs + stallNs;
+        final boolean hasSpareCapacity = durationNs - fixedNs < TARGET_WAIT_NS / 2;
+        final double scale = hasSpareCapacity ? GROWTH : (double)(fixedNs + TARGET_WAIT_NS) / durationNs;
+        final long leastBytes = hasSpareCapacity ? Math.min(windowBytes, KEPT_WINDOW_BYTES) : MIN_WINDOW_BYTES;
+        windowBytes = Math.max(leastBytes, (windowBytes + (long)(scale * roundBytes)) / 2);
     }
 
     /** The quanta of the senders that used one add up to a quarter of the window. */

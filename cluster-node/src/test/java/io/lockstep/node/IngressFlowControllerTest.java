@@ -41,6 +41,40 @@ class IngressFlowControllerTest
         assertTrue(longestQueueBytes / bytesPerMs <= 60 + commitMs, longestQueueBytes / bytesPerMs + " ms of work");
     }
 
+    /** The service needs a tenth of its time, but gets a core only now and then. */
+    @ParameterizedTest
+    @CsvSource({"2, 30", "10, 30", "10, 100"})
+    void shouldNotHoldASteadySenderBehindAServiceThatWaitsForACore(final int commitMs, final int periodMs)
+    {
+        long sent = 0;
+        for (; nowMs < RUN_MS; nowMs++)
+        {
+            while (sent <= nowMs && controller.admit(0, MESSAGE_BYTES))
+            {
+                appended += MESSAGE_BYTES;
+                sent++;
+            }
+            assertTrue(nowMs < 1_000 || nowMs - sent < periodMs, nowMs - sent + " messages wait at " + nowMs + " ms");
+            advance(commitMs, nowMs % periodMs < periodMs / 10 ? 100 * MESSAGE_BYTES : 0);
+        }
+    }
+
+    @Test
+    void shouldKeepItsWindowThroughAQuietTime()
+    {
+        run(1_000, 1, 10, 20_000);
+        for (; nowMs < 5_000; nowMs++)
+        {
+            appended += controller.admit(0, MESSAGE_BYTES) ? MESSAGE_BYTES : 0;
+            advance(10, 20_000);
+        }
+
+        for (int message = 0; message < 100; message++)
+        {
+            assertTrue(controller.admit(0, MESSAGE_BYTES), "message " + message + " of a burst");
+        }
+    }
+
     @Test
     void shouldAdmitAHeldSenderOnceASecondWhileTheServiceStalls()
     {
@@ -73,6 +107,14 @@ class IngressFlowControllerTest
         }
     }
 
+    private void advance(final int commitMs, final int appliedBytes)
+    {
+        appendedByMs[nowMs] = appended;
+        committed = nowMs < commitMs ? 0 : appendedByMs[nowMs - commitMs];
+        applied = Math.min(committed, applied + appliedBytes);
+        controller.run();
+    }
+
     /** Returns the most bytes that were committed and not applied. */
     private long run(final int durationMs, final int heavySenders, final int commitMs, final int bytesPerMs)
     {
@@ -89,11 +131,8 @@ class IngressFlowControllerTest
                 lightHolds += controller.admit(LIGHT_SENDER, LIGHT_BYTES) ? 0 : 1;
                 appended += LIGHT_BYTES;
             }
-            appendedByMs[nowMs] = appended;
-            committed = nowMs < commitMs ? 0 : appendedByMs[nowMs - commitMs];
-            applied = Math.min(committed, applied + bytesPerMs);
+            advance(commitMs, bytesPerMs);
             longestQueueBytes = Math.max(longestQueueBytes, committed - applied);
-            controller.run();
         }
         assertEquals(0, lightHolds, "holds of the light sender");
         return longestQueueBytes;
