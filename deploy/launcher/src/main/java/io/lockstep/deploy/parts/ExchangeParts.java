@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.process.JavaHomes;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.restore.CreationMarker;
+import io.lockstep.settings.Defaults;
 import io.lockstep.tools.roles.JvmDescription;
 import io.lockstep.tools.roles.ProcessRole;
 
@@ -55,12 +56,19 @@ public final class ExchangeParts
         final String name = Instance.node(node);
         final Path config = instance.config(name + ".properties");
         final JvmCommandBuilder java = java(name, ProcessRole.NODE);
-        final List<String> command = (hasStores ? java.lateCompiler() : java.earlyCompiler())
+        final List<String> command = (hasStores ? java.lateCompiler() : withoutStores(java))
             .options(options)
             .classesFrom(archives, Instance.NODE, 0 == node)
             .main(classpath("cluster-node"), "io.lockstep.node.ExchangeNode", config.toString());
         return spec(name, command, settings.ports().nodeHost(node), settings.ports().nodeHttp(node),
             () -> prepareNode(node, hasStores));
+    }
+
+    /** After the short warm-up of earlier defaults, early compilation would slow the first seconds of a light load. */
+    private JvmCommandBuilder withoutStores(final JvmCommandBuilder java)
+    {
+        return instance.defaults().release().compareTo(Defaults.V0_8) >= 0 ?
+            java.earlyCompiler() : java.frugalCompiler();
     }
 
     private void prepareNode(final int node, final boolean hasStores)
@@ -262,7 +270,7 @@ public final class ExchangeParts
         final InstanceSettings settings = instance.settings();
         final Path config = instance.config(name + ".properties");
         final JvmCommandBuilder java = java(name, ProcessRole.GATEWAY);
-        final List<String> command = (hasStores ? java.frugalCompiler() : java.earlyCompiler())
+        final List<String> command = (hasStores ? java.frugalCompiler() : withoutStores(java))
             // Listen on IPv6 too: many clients resolve localhost to ::1 first.
             .options("-Djava.net.preferIPv4Stack=false")
             .options(options)

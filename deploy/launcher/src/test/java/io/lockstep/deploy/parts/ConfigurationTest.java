@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.settings.Defaults;
 import io.lockstep.tools.roles.JvmDescription;
 import io.lockstep.tools.roles.NodeEndpoints;
@@ -145,6 +146,21 @@ class ConfigurationTest
             assertEquals(differences.isEmpty() ? List.of() : List.of(role.word() + ": " + differences),
                 new SmallMachineOverlay(saved, true, 2).describe().stream()
                 .filter((line) -> line.startsWith(role.word())).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_7, true", "V0_8, false"})
+    void shouldCompileEarlyOnlyAfterTheLongWarmUp(
+        final Defaults release, final boolean isLater, @TempDir final Path directory)
+    {
+        final Instance saved = new Instance(directory);
+        saved.save(settings, SetUpDefaults.of(release));
+        final ExchangeParts parts = new ExchangeParts(SourceTree.find(), saved);
+        for (final ProcessSpec process : List.of(parts.node(1, false), parts.gateway(2, false)))
+        {
+            assertEquals(isLater && JvmCommandBuilder.hasFewCores(),
+                process.command().contains("-XX:Tier4InvocationThreshold=15000"), process.name());
         }
     }
 
