@@ -18,6 +18,7 @@ import io.lockstep.settlement.verify.EventModel;
 import io.lockstep.settlement.verify.KafkaCheck;
 import io.lockstep.settlement.verify.KafkaReader;
 import io.lockstep.settlement.verify.LiveCorruptions;
+import io.lockstep.settlement.verify.LiveRanges;
 import io.lockstep.settlement.verify.StoreCheck;
 import io.lockstep.settlement.verify.StoreReader;
 import io.lockstep.settlement.verify.StreamCheck;
@@ -160,6 +161,7 @@ class StoresEndToEndTest
             System.out.println("processor time: Cassandra " + (cassandra.cpuMs() - storeCpuMs) +
                 " ms, bridge and Kafka " + (ownCpuMs() - ownCpuMs) + " ms");
             verify(configuration, events);
+            LiveRanges.assertRangesAndSlicesSeeEveryRow(configuration, events);
             LiveCorruptions.assertEveryColumnIsFound(configuration, events);
         }
     }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -165,8 +166,19 @@ public final class CheckpointFolder
         }
     }
 
-    /** Adds a checkpoint, readable by its owner only. It needs no fsync, because a torn file is passed over. */
-    public void save(final Mark mark, final Object model) throws IOException
+    /** Deletes the tool's checkpoints but those written last. After a restore, those have not the highest events. */
+    public void keepLast(final int count) throws IOException
+    {
+        final List<Path> files = new ArrayList<>(newestFirst());
+        files.sort(Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed());
+        for (final Path file : files.subList(Math.min(count, files.size()), files.size()))
+        {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Adds a checkpoint, readable by its owner only, and returns it. A torn file is passed over, so no fsync. */
+    public Path save(final Mark mark, final Object model) throws IOException
     {
         final Checkpoint last = mark.last();
         final String eventSeq = Long.toString(last.eventSeq());
@@ -195,6 +207,7 @@ public final class CheckpointFolder
             }
             DurableFiles.rename(temporary, file);
             System.err.println("wrote " + file);
+            return file;
         }
         catch (final ReflectiveOperationException ex)
         {

@@ -46,6 +46,7 @@ final class BalanceTopicCheck
         private long deleted;
         private long firstId = NONE_RETAINED;
         private long previousId;
+        private boolean isResumed;
     }
 
     BalanceTopicCheck(final StreamCheck stream, final EventModel model)
@@ -61,9 +62,11 @@ final class BalanceTopicCheck
         return partitions.computeIfAbsent(number, (any) -> new Partition());
     }
 
-    void onPartition(final int number, final long beginOffset)
+    void onPartition(final int number, final long beginOffset, final boolean isResumed)
     {
         partition(number).deleted = beginOffset;
+        partition(number).isResumed = isResumed;
+        partition(number).firstId = isResumed ? 0 : NONE_RETAINED;
     }
 
     void onRecord(final ConsumerRecord<byte[], byte[]> stored)
@@ -81,6 +84,10 @@ final class BalanceTopicCheck
         }
         if (ExpectedLegs.NONE != id && !stream.isInRange(ExpectedLegs.eventSeq(id)))
         {
+            if (ExpectedLegs.eventSeq(id) < stream.firstSeq())
+            {
+                check.failRepeated(() -> ExpectedLegs.name(id) + ", which follows later ones,");
+            }
             return;
         }
 
@@ -150,19 +157,32 @@ final class BalanceTopicCheck
         {
             final Partition partition = partition(number);
             requireRetained(number, partition);
-            scopes.add("partition " + number + (NONE_RETAINED == partition.firstId && partition.deleted > 0 ?
-                " has none left" :
-                " from event " + (0 == partition.deleted ? 1 : ExpectedLegs.eventSeq(partition.firstId)) + " on"));
+            scopes.add("partition " + number + retained(partition));
         }
         check.note(partitions.values().stream().allMatch((partition) -> 0 == partition.deleted) ?
             "from event 1 on" : "older ones deleted by Kafka: " + String.join(", ", scopes));
         return check;
     }
 
+    private static String retained(final Partition partition)
+    {
+        if (0 == partition.deleted)
+        {
+            return " from event 1 on";
+        }
+        if (partition.isResumed)
+        {
+            return " from offset " + partition.deleted + " on";
+        }
+        return NONE_RETAINED == partition.firstId ?
+            " has none left" : " from event " + ExpectedLegs.eventSeq(partition.firstId) + " on";
+    }
+
     private void requireRetained(final int number, final Partition partition)
     {
         final LongArrayList ids = legs.ids(number);
         final long[] deletedLegs = legs.deletedByKafka();
+        final long deletedBefore = deletedLegs[number];
         for (int i = partition.seen.nextClearBit(0); i < ids.size(); i = partition.seen.nextClearBit(i + 1))
         {
             final long id = ids.getLong(i);
@@ -175,7 +195,7 @@ final class BalanceTopicCheck
                 check.failMissing(() -> ExpectedLegs.name(id));
             }
         }
-        if (deletedLegs[number] > partition.deleted)
+        if (deletedLegs[number] > Math.max(deletedBefore, partition.deleted))
         {
             check.fail("partition " + number + " lacks " + deletedLegs[number] +
                 " legs before its first record, but only " + partition.deleted + " were deleted");

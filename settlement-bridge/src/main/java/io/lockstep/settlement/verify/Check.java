@@ -41,6 +41,11 @@ public final class Check
         itemCount++;
     }
 
+    void countItems(final long count)
+    {
+        itemCount += count;
+    }
+
     /** Counts a failure, and keeps the first few reasons as samples. */
     public void fail(final String reason)
     {

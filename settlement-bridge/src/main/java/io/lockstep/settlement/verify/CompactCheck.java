@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
@@ -39,6 +40,9 @@ final class CompactCheck
     /** Findings that count only if the cluster has recorded no event after the range. */
     private final Map<CompactTable, Check> unlessLater = new EnumMap<>(CompactTable.class);
     private final Map<CompactKey, Expected> expected = new HashMap<>();
+    /** The rows that a scan finds, of this range and of earlier ones. */
+    private final Map<CompactTable, RowDigest> found = new EnumMap<>(CompactTable.class);
+    private final RangeMode mode;
     private final EventKeys keys = new EventKeys();
     /** The rows of the events from {@code firstSeq} to {@code lastSeq} are in {@link #expected}. */
     private long firstSeq;
@@ -49,8 +53,9 @@ final class CompactCheck
     {
     }
 
-    CompactCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
+    CompactCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope, final RangeMode mode)
     {
+        this.mode = mode;
         this.stream = stream;
         this.model = model;
         this.scope = scope;
@@ -67,35 +72,71 @@ final class CompactCheck
         build((prefixes) -> intactRows(source, prefixes), endSeq);
         for (final CompactTable table : CompactTable.values())
         {
-            if (!source.scan(table.cqlName(), (row) -> onRow(table, row)))
+            digest(table).extend(firstSeq, lastSeq);
+            found.put(table, digest(table).emptyCopy());
+            final Consumer<Fields> target = (row) -> onRow(table, row);
+            if (!(RangeMode.SCAN == mode ?
+                source.scan(table.cqlName(), target) : source.read(Table.of(table), slices(table), target)))
             {
                 checks.get(table).require(false, () -> "table " + table.cqlName() + " does not exist");
             }
         }
         expected.forEach((key, row) ->
         {
+            digest(key.table()).addAbsent(row.eventSeq);
             if (!scope.mayHaveExpired(Table.of(key.table()), TimeUnit.NANOSECONDS.toMillis(row.timeNs)))
             {
                 checks.get(key.table()).failMissing(key::toString);
             }
         });
         expected.clear();
+        final boolean mayBeFilled = model.hasSeenFill(scope.isFilling());
+        if (RangeMode.SCAN == mode)
+        {
+            found.forEach((table, rows) ->
+                digest(table).reportSurplus(rows, Table.of(table), mayBeFilled, checks.get(table)));
+        }
+    }
+
+    private RowDigest digest(final CompactTable table)
+    {
+        return model.digest(Table.of(table));
+    }
+
+    private List<KeySlice> slices(final CompactTable table)
+    {
+        final KeySlicePlanner planner = new KeySlicePlanner(Table.of(table));
+        expected.keySet().stream().filter((key) -> table == key.table()).forEach((key) -> planner.add(cells(key)));
+        return planner.slices();
+    }
+
+    static Object[] cells(final CompactKey key)
+    {
+        return LongStream.of(key.values()).boxed().toArray();
+    }
+
+    /** A copy of client ids holds those whose rows had not expired when it was made. */
+    static boolean isUnpredictable(final CompactKey key, final RowPresencePolicy scope)
+    {
+        return CompactTable.CLIENT_IDS == key.table() && 0 != key.values()[0] && scope.expires(Table.CLIENT_IDS);
     }
 
     private static List<CompactRow> intactRows(final StoreCheck.RowSource source, final List<CompactKey> prefixes)
     {
         final List<CompactRow> rows = new ArrayList<>();
-        for (final CompactKey prefix : prefixes)
+        for (final CompactTable table : prefixes.stream().map(CompactKey::table).distinct().toList())
         {
-            source.read(prefix, (row) ->
+            final List<KeySlice> slices =
+                prefixes.stream().filter((prefix) -> table == prefix.table()).map(KeySlice::of).toList();
+            source.read(Table.of(table), slices, (row) ->
             {
                 try
                 {
-                    rows.add(rowOf(prefix.table(), row));
+                    rows.add(rowOf(table, row));
                 }
                 catch (final DamagedRowException ex)
                 {
-                    // The scan reports it.
+                    // The comparison reports it.
                 }
             });
         }
@@ -107,7 +148,7 @@ final class CompactCheck
         return new CompactKey(table, table.keyColumns().stream().mapToLong(row::number).toArray());
     }
 
-    private static CompactRow rowOf(final CompactTable table, final Fields row)
+    static CompactRow rowOf(final CompactTable table, final Fields row)
     {
         return CompactRow.read(keyOf(table, row), (ByteBuffer)row.get(CompactTable.DATA));
     }
@@ -177,12 +218,21 @@ final class CompactCheck
             unlessLater.get(table).tally("surplus", 1);
             unlessLater.get(table).fail(row.key() + " matches no event");
         }
-        // A copy holds the ids whose rows had not expired when it was made.
-        if (CompactTable.CLIENT_IDS == table && 0 != row.key().values()[0] && scope.expires(Table.CLIENT_IDS))
+        if (isUnpredictable(row.key(), scope))
         {
             check.tally("incomplete by retention", 1);
+            return;
         }
-        else if (null != wanted && !(table.isMutable() && row.eventSeq() > lastSeq))
+        final long keyHash = CellCodec.hash(cells(row.key()), row.key().values().length);
+        if (null != wanted)
+        {
+            digest(table).add(row.eventSeq(), keyHash, row.eventSeq(), TimeUnit.NANOSECONDS.toMillis(wanted.timeNs));
+        }
+        if (null != wanted || row.eventSeq() < firstSeq)
+        {
+            found.get(table).add(row.eventSeq(), keyHash);
+        }
+        if (null != wanted && !(table.isMutable() && row.eventSeq() > lastSeq))
         {
             check.countItem();
             check.compare(row.key()::toString, "checksum", row.checksum(), wanted.checksum);

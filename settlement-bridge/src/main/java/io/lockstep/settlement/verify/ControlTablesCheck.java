@@ -92,6 +92,10 @@ final class ControlTablesCheck
         final long eventSeq = row.eventSeq(CqlSink.MAIN.equals(row.id) ? stream.size() : 0);
         pagesSeq = CompactLayout.PROGRESS_ID.equals(row.id) ? eventSeq : pagesSeq;
         GroupPhase.filledGroup(row.id, row.fields.text("nodes")).ifPresent(filling::add);
+        if (!filling.isEmpty())
+        {
+            scope.onFillingGroup();
+        }
         row.expect("chain_id", Long.toUnsignedString(stream.chainId()));
         row.require("nodes", null != row.fields.get("nodes"), "a text");
         row.require("updated_at", row.fields.number("updated_at") > 0, "a time");

@@ -30,8 +30,10 @@ import io.lockstep.settlement.cql.Table;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The verifier's independent model of the exchange. It recomputes balances and orders from the events' business fields,
@@ -56,10 +58,21 @@ public final class EventModel
     private final ExpectedMovements movements = new ExpectedMovements(tables);
     private final ExpectedAudit auditRows = new ExpectedAudit(tables);
     private final RestoreTracker restores = new RestoreTracker();
+    private final Map<Table, RowDigest> digests = new HashMap<>();
+    private final TopicOffsets topicOffsets = new TopicOffsets();
+    private final transient Map<Table, Predicate<ExpectedRow>> stillOpen = Map.of(
+        Table.ORDERS, orderRows::isOpen,
+        Table.TRAILING_STOPS, orderRows::isOpen,
+        Table.CANDLES, sums::isOpen,
+        Table.TRADE_DAYS, sums::isOpen,
+        Table.ACCOUNT_STATISTICS, sums::isOpen,
+        Table.DEPOSITS_AND_WITHDRAWALS, ExpectedMovements::isOpen,
+        Table.FILLED_BUCKETS, this::mayBeFilledLater);
     /** The cluster time of each event in the current range. */
     private final LongArrayList timesNs = new LongArrayList();
     private long lastTradeId;
     private long events;
+    private transient boolean hasSeenFill;
 
     /** Applies the next event, whose SBE message header is at the offset. */
     public void onEvent(final DirectBuffer buffer, final int offset)
@@ -200,14 +213,49 @@ public final class EventModel
     public void beginRange()
     {
         timesNs.clear();
+        timesNs.trimToSize();
         orders.beginRange();
-        tables.beginRange(Map.of(
-            Table.ORDERS, orderRows::isOpen,
-            Table.TRAILING_STOPS, orderRows::isOpen,
-            Table.CANDLES, sums::isOpen,
-            Table.TRADE_DAYS, sums::isOpen,
-            Table.ACCOUNT_STATISTICS, sums::isOpen,
-            Table.DEPOSITS_AND_WITHDRAWALS, ExpectedMovements::isOpen));
+        tables.beginRange(stillOpen);
+    }
+
+    /** Returns whether a later event may update the row, so that the next range keeps it. */
+    boolean isOpen(final ExpectedRow row)
+    {
+        final Predicate<ExpectedRow> isOpen = stillOpen.get(row.table());
+        return null == isOpen ? !ExpectedTables.isHistory(row.table()) : isOpen.test(row);
+    }
+
+    /** filled_buckets has no eventSeq, so infer from the bucket whether a later event could write the row. */
+    boolean mayBeFilledLater(final Fields row)
+    {
+        final long lastId = switch (row.text("of_table"))
+        {
+            case "market_trades" -> lastTradeId;
+            case "money_movements", "audit_events", "rejected_commands" -> events;
+            case "order_history" -> orders.accountSeq(row.number("owner_id")) + ExpectedTables.BUCKET_SIZE;
+            default -> Long.MAX_VALUE;
+        };
+        final long bucket = row.number("bucket");
+        return bucket >= lastId / ExpectedTables.BUCKET_SIZE &&
+            row.number("era") == bucket / ExpectedTables.BUCKET_SIZE;
+    }
+
+    /** Returns the summary of a table's rows that were compared, and that no later event updates. */
+    RowDigest digest(final Table table)
+    {
+        return digests.computeIfAbsent(table, (any) -> new RowDigest());
+    }
+
+    TopicOffsets topicOffsets()
+    {
+        return topicOffsets;
+    }
+
+    /** Returns whether this run has seen a fill of tables, now or in an earlier range. */
+    boolean hasSeenFill(final boolean isFilling)
+    {
+        hasSeenFill |= isFilling;
+        return hasSeenFill;
     }
 
     private void trade(final TradeDecoder trade)
@@ -247,11 +295,6 @@ public final class EventModel
     {
         final long index = timesNs.size() - 1 - (events - eventSeq);
         return index < 0 || index >= timesNs.size() ? 0 : timesNs.getLong((int)index);
-    }
-
-    long lastTradeId()
-    {
-        return lastTradeId;
     }
 
     ReferenceDataModel reference()

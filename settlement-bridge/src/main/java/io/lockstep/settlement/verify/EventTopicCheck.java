@@ -32,6 +32,8 @@ final class EventTopicCheck
     private final UnsafeBuffer buffer = new UnsafeBuffer();
     private final BitSet seen = new BitSet();
     private final Map<String, Long> latestSeqs = new HashMap<>();
+    /** Retention has deleted the events up to this one. */
+    private long deletedSeq;
     private long previousSeq;
     private long newestSeq;
 
@@ -42,6 +44,15 @@ final class EventTopicCheck
         isCompacted = KafkaTopics.REFERENCE_DATA.equals(topic);
         check = new Check("kafka " + topic);
         check.tally(Check.REPEATS, 0);
+    }
+
+    /** Offsets in engine.outputs count the events, so a lost event cannot be mistaken for an expired one. */
+    void onPartition(final int partition, final long beginOffset, final boolean isResumed)
+    {
+        if (0 == partition && !isResumed)
+        {
+            deletedSeq = beginOffset;
+        }
     }
 
     void onRecord(final ConsumerRecord<byte[], byte[]> stored)
@@ -60,6 +71,10 @@ final class EventTopicCheck
         if (eventSeq < 1)
         {
             record.fail("value", "matches no event");
+        }
+        else if (eventSeq < stream.firstSeq() && !isCompacted)
+        {
+            check.failRepeated(() -> "event " + eventSeq + ", which follows later ones,");
         }
         else if (stream.isInRange(eventSeq))
         {
@@ -144,7 +159,14 @@ final class EventTopicCheck
             for (int i = seen.nextClearBit(0); stream.isInRange(stream.firstSeq() + i); i = seen.nextClearBit(i + 1))
             {
                 final long eventSeq = stream.firstSeq() + i;
-                check.failMissing(() -> "event " + eventSeq);
+                if (eventSeq <= deletedSeq)
+                {
+                    check.tally("deleted by Kafka", 1);
+                }
+                else
+                {
+                    check.failMissing(() -> "event " + eventSeq);
+                }
             }
         }
         return check;

@@ -48,13 +48,11 @@ final class ExpectedOrders
         this.books = books;
     }
 
-    /**
-     * Returns whether a row of orders or trailing_stops belongs to an open order. Call this only after {@link
-     * OrderModel#beginRange()} has evicted the closed orders.
-     */
+    /** Returns whether a row of orders or trailing_stops belongs to an open order. */
     boolean isOpen(final ExpectedRow order)
     {
-        return books.containsKey(order.number("order_id")) || announcedOrderId == order.number("order_id");
+        final ReplayedOrder state = books.get(order.number("order_id"));
+        return null != state && state.isOpen() || announcedOrderId == order.number("order_id");
     }
 
     /** An order that the model does not know has already failed a check in {@link OrderModel}. */

@@ -157,12 +157,21 @@ final class ExpectedTables
         return legs;
     }
 
+    /** Returns whether a table grows with the history, and not only with the state. */
+    static boolean isHistory(final Table table)
+    {
+        return RecordKind.STATE != table.kind() || Table.FILLED_BUCKETS == table;
+    }
+
     /** Drops all rows except those of the state tables, and those that later events may still update. */
     void beginRange(final Map<Table, Predicate<ExpectedRow>> stillOpen)
     {
         legs.clear();
-        tables.keySet().removeIf((table) -> RecordKind.STATE != table.kind() && !stillOpen.containsKey(table));
+        tables.keySet().removeIf((table) -> isHistory(table) && !stillOpen.containsKey(table));
         stillOpen.forEach((table, isOpen) ->
-            rows(table).values().removeIf((packed) -> !isOpen.test(new ExpectedRow(table, packed))));
+        {
+            rows(table).values().removeIf((packed) -> !isOpen.test(new ExpectedRow(table, packed)));
+            rows(table).compact();
+        });
     }
 }

@@ -18,12 +18,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** Scans whole Kafka topics, and retries failed requests. Single-threaded. */
+/** Reads Kafka topics by offset, and retries failed requests. Single-threaded. */
 public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
 {
     private static final Duration POLL = Duration.ofMillis(100);
@@ -45,6 +47,8 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     private final KafkaConsumer<byte[], byte[]> committedConsumer;
     /** The begin offsets that this pass has reported, at which its scans start. */
     private final Map<TopicPartition, Long> begins = new HashMap<>();
+    private final Map<String, String> topicIds = new HashMap<>();
+    private final ReadCounter counter = new ReadCounter();
     private final Duration timeout;
     private String overtakenTopic;
 
@@ -82,7 +86,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     {
         // Offsets in engine.outputs have no gaps, and the other topics are written before it.
         retrier.await(() ->
-            endOffsets(KafkaTopics.ENGINE_OUTPUTS).values().stream().anyMatch((end) -> end >= eventSeq));
+            highWatermarks(KafkaTopics.ENGINE_OUTPUTS).values().stream().anyMatch((end) -> end >= eventSeq));
     }
 
     public void read(final KafkaCheck check)
@@ -118,7 +122,7 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
      * Returns the high watermarks. A read_committed scan up to these offsets waits until the open transactions below
      * them have ended.
      */
-    private Map<TopicPartition, Long> endOffsets(final String topic)
+    private Map<TopicPartition, Long> highWatermarks(final String topic)
     {
         return retrier.call("find the end of " + topic, () -> consumer.endOffsets(partitions(topic), timeout));
     }
@@ -150,24 +154,80 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     }
 
     @Override
-    public void scan(final String topic, final Consumer<ConsumerRecord<byte[], byte[]>> target)
+    public Map<Integer, Long> endOffsets(final String topic)
+    {
+        final Map<Integer, Long> offsets = new HashMap<>();
+        highWatermarks(topic).forEach((partition, end) -> offsets.put(partition.partition(), end));
+        return offsets;
+    }
+
+    @Override
+    public Map<Integer, Long> offsetsAt(final String topic, final long timeMs)
+    {
+        final Map<Integer, Long> offsets = endOffsets(topic);
+        retrier.call("find a time in " + topic, () -> consumer.offsetsForTimes(
+            partitions(topic).stream().collect(Collectors.toMap((it) -> it, (it) -> timeMs)), timeout))
+            .forEach((partition, found) ->
+            {
+                if (null != found)
+                {
+                    offsets.put(partition.partition(), found.offset());
+                }
+            });
+        return offsets;
+    }
+
+    @Override
+    public String topicId(final String topic)
+    {
+        final String name = configuration.kafkaTopic(topic);
+        return topicIds.computeIfAbsent(topic, (any) -> retrier.call("describe " + topic, () ->
+            admin.describeTopics(List.of(name)).allTopicNames().get(timeout.toMillis(), TimeUnit.MILLISECONDS)
+            .get(name).topicId().toString()));
+    }
+
+    ReadCounter counter()
+    {
+        return counter;
+    }
+
+    @Override
+    public Map<Integer, Long> scan(
+        final String topic, final Map<Integer, Long> from, final Predicate<ConsumerRecord<byte[], byte[]>> target)
     {
         final boolean isOperations = KafkaTopics.BALANCE_OPERATIONS.equals(topic);
         final KafkaConsumer<byte[], byte[]> reader =
             isOperations || KafkaTopics.BALANCE_RESULTS.equals(topic) ? committedConsumer : consumer;
         // Stop at an external producer's open transaction: it may last long, and the bridge has not read it either.
-        final Map<TopicPartition, Long> ends = isOperations ?
+        final Map<TopicPartition, Long> ends = new HashMap<>(isOperations ?
             retrier.call("find the end of " + topic, () -> reader.endOffsets(partitions(topic), timeout)) :
-            endOffsets(topic);
-        reader.assign(ends.keySet());
-        beginOffsets(topic);
-        ends.keySet().forEach((partition) -> reader.seek(partition, begins.get(partition)));
+            highWatermarks(topic));
+        ends.keySet().removeIf((partition) -> !from.containsKey(partition.partition()));
+        final Map<Integer, Long> beginOffsets = beginOffsets(topic);
+        reader.assign(Set.copyOf(ends.keySet()));
+        reader.resume(ends.keySet());
+        ends.forEach((partition, end) -> reader.seek(partition,
+            Math.max(beginOffsets.get(partition.partition()), Math.min(end, from.get(partition.partition())))));
 
+        final Map<Integer, Long> stops = new HashMap<>();
         ConsumerRecords<byte[], byte[]> records;
         while (null != (records = retrier.call("read " + topic, () -> next(reader, ends))))
         {
-            records.forEach(target);
+            for (final ConsumerRecord<byte[], byte[]> record : records)
+            {
+                counter.add(1, Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize()));
+                if (!stops.containsKey(record.partition()) && !target.test(record))
+                {
+                    final TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+                    stops.put(record.partition(), record.offset());
+                    ends.remove(partition);
+                    reader.pause(List.of(partition));
+                }
+            }
         }
+        ends.keySet().forEach((partition) -> stops.put(
+            partition.partition(), retrier.call("read " + topic, () -> reader.position(partition, timeout))));
+        return stops;
     }
 
     /** Returns the next records, or null once all partitions are read to their ends. */

@@ -73,6 +73,20 @@ public final class NodeArchiveReader implements NodeEventSource
     }
 
     @Override
+    public long startPosition()
+    {
+        if (null != eventArchive)
+        {
+            return 0;
+        }
+        try (AeronArchive archive = connect())
+        {
+            return Recording.list(archive, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID).stream()
+                .mapToLong(Recording::startPosition).min().orElse(0);
+        }
+    }
+
+    @Override
     public EventSource.Tail open(final Checkpoint checkpoint, final EventHandler handler)
     {
         return new ClusterEventSource(endpoint, eventArchive, egressHost, keyFile, aeronDir, () -> false)

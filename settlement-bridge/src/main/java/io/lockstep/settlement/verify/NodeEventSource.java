@@ -10,6 +10,12 @@ interface NodeEventSource
     /** Returns the current end position of the recording, or 0 if it is empty. */
     long recordedPosition() throws Exception;
 
+    /** Returns the position before which no event can be replayed. */
+    default long startPosition() throws Exception
+    {
+        return 0;
+    }
+
     /**
      * Replays from a checkpoint, and then follows the live stream.
      *

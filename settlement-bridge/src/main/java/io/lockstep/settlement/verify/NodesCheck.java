@@ -8,8 +8,10 @@ import io.lockstep.settlement.source.EventSource;
 import io.lockstep.util.UncheckedIo;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +30,15 @@ import java.util.stream.Collectors;
 final class NodesCheck
 {
     private static final int FRAGMENT_LIMIT = 256;
+    private static final int PROGRESS_EVENTS = 256;
     private static final long IDLE_NS = 200_000;
 
     private final Check agree = new Check("nodes agree");
     private final Map<Integer, NodeEventSource> nodes = new TreeMap<>();
     private final Map<Integer, StreamCheck> streams = new LinkedHashMap<>();
+    private final Map<Integer, Long> starts = new HashMap<>();
+    /** The first event that was compared of each node that lacks earlier ones. */
+    private final Map<Integer, Long> lateSeqs = new TreeMap<>();
     private final EventView view = new EventView();
     private final Set<Integer> leftOut;
     private final long silenceNs;
@@ -43,6 +49,11 @@ final class NodesCheck
     /** The checkpoint at which the check has begun, or null. */
     private CheckpointFolder.Found resumed;
     private long firstWantedSeq;
+    /** A range ends with the command of this event, so that the stores are not read for the events before. */
+    private long cutSeq;
+    private long bytesRead;
+    private long eventsRead;
+    private CheckpointFolder.Mark lastMark;
     private boolean isAtCommandEnd;
     private long end;
     private long position;
@@ -64,7 +75,7 @@ final class NodesCheck
      * @param silenceNs timeout for a node that delivers no event before the end.
      * @param rangeBytes length of a range of events, which bounds memory use.
      * @param lastSeq no range starts after this event.
-     * @param progress called for each event read.
+     * @param progress called now and then while events are read.
      */
     NodesCheck(
         final List<? extends NodeEventSource> all,
@@ -101,16 +112,71 @@ final class NodesCheck
         return null == resumed ? 1 : resumed.mark().last().eventSeq() + 1;
     }
 
-    /** Saves the model after the last range, if that ends a command. It drops the range's expected rows. */
-    void saveCheckpoint() throws IOException
+    void endRangeAt(final long eventSeq)
     {
-        if (null != checkpoints && isAtCommandEnd)
+        cutSeq = eventSeq;
+    }
+
+    /**
+     * Saves the model after the last range, if that ends a command. It drops the range's expected rows.
+     *
+     * @return the file, or null.
+     */
+    Path saveCheckpoint() throws IOException
+    {
+        if (null == checkpoints || !isAtCommandEnd)
         {
-            final CheckpointFolder.Mark mark =
-                new CheckpointFolder.Mark(truth.chainId(), truth.checkpoint(), model.timeNs(truth.size()));
-            model.beginRange();
-            checkpoints.save(mark, model);
+            return null;
         }
+        lastMark = new CheckpointFolder.Mark(truth.chainId(), truth.checkpoint(), model.timeNs(truth.size()));
+        model.beginRange();
+        return checkpoints.save(lastMark, model);
+    }
+
+    /** Loads the newest checkpoint instead of reading a range. Returns false if there is none. */
+    boolean loadCheckpoint()
+    {
+        findEnd();
+        if (null == resumed)
+        {
+            return false;
+        }
+        final int id = streams.keySet().iterator().next();
+        truth = streams.get(id);
+        truthNode = nodes.get(id);
+        model = firstModel();
+        lastMark = resumed.mark();
+        return true;
+    }
+
+    /** Returns the mark of the checkpoint that was saved or loaded last. */
+    CheckpointFolder.Mark lastMark()
+    {
+        return lastMark;
+    }
+
+    /** Returns the newest checkpoint of another folder that belongs to the recorded history, or null. */
+    CheckpointFolder.Found newestOf(final CheckpointFolder folder) throws IOException
+    {
+        return folder.newest((mark) -> mark.equals(lastMark) || mark.last().position() < end,
+            (mark) -> mark.equals(lastMark) ? null : mismatch(truthNode, mark));
+    }
+
+    private static String mismatch(final NodeEventSource node, final CheckpointFolder.Mark mark)
+    {
+        return ChainProbe.mismatch((chainId, from, handler) -> node.open(from, handler), mark.last());
+    }
+
+    /** Returns what was read from all nodes, for the report. */
+    String reads()
+    {
+        return eventsRead + " events of " + bytesRead + " bytes";
+    }
+
+    /** Returns whether the last range ended before the nodes' recordings. */
+    boolean isCut()
+    {
+        return position < end;
     }
 
     /** Reads and compares the next range of events. Returns whether another range follows. */
@@ -128,7 +194,14 @@ final class NodesCheck
         final long mark = Math.min(end, rangeBytes > Long.MAX_VALUE - position ? end : position + rangeBytes);
         if (end > 0)
         {
-            streams.forEach((id, stream) -> read(id, stream, mark));
+            final long untilSeq = streams.values().iterator().next().size() < cutSeq ? cutSeq : lastSeq;
+            streams.forEach((id, stream) ->
+            {
+                if (!skipsWholeRange(id, stream))
+                {
+                    read(id, stream, mark, untilSeq);
+                }
+            });
         }
         if (null == truth)
         {
@@ -146,6 +219,19 @@ final class NodesCheck
         return position < end && truth.size() < lastSeq && agree.isOk();
     }
 
+    /** A replaced node begins with the tail of its events. It is compared from there on. */
+    private boolean skipsWholeRange(final int id, final StreamCheck stream)
+    {
+        if (null == truth || stream == truth || stream.position() >= starts.get(id) ||
+            stream.size() + 1 != truth.firstSeq())
+        {
+            return false;
+        }
+        stream.skipTo(starts.get(id), truth);
+        lateSeqs.put(id, stream.size() + 1);
+        return stream.size() == truth.size();
+    }
+
     /** Fixes the end at the furthest node's position. That node is read first, as the reference for the others. */
     private void findEnd()
     {
@@ -154,7 +240,9 @@ final class NodesCheck
         {
             try
             {
-                ends.put(id, node.recordedPosition());
+                final long recorded = node.recordedPosition();
+                starts.put(id, node.startPosition());
+                ends.put(id, recorded);
             }
             catch (final Exception ex)
             {
@@ -163,21 +251,28 @@ final class NodesCheck
         });
         end = ends.values().stream().mapToLong(Long::longValue).max().orElse(0);
         final List<Integer> ids = ends.keySet().stream().sorted(Comparator.comparing(ends::get).reversed()).toList();
-        resumed = null == checkpoints || ids.isEmpty() ? null : findCheckpoint(nodes.get(ids.get(0)));
+        resumed = null == checkpoints || ids.isEmpty() ? null : findCheckpoint(ids);
         final CheckpointFolder.Mark mark =
             null == resumed ? new CheckpointFolder.Mark(0, Checkpoint.START, 0) : resumed.mark();
         position = mark.last().position();
-        ids.forEach((id) -> streams.put(id, new StreamCheck("node " + id, mark.chainId(), mark.last())));
+        holdersFirst(ids, position).forEach(
+            (id) -> streams.put(id, new StreamCheck("node " + id, mark.chainId(), mark.last())));
     }
 
-    private CheckpointFolder.Found findCheckpoint(final NodeEventSource node)
+    /** Moves the nodes that lack the events after a position to the end. */
+    private List<Integer> holdersFirst(final List<Integer> ids, final long from)
+    {
+        return ids.stream().sorted(Comparator.comparing((id) -> starts.get(id) > from)).toList();
+    }
+
+    private CheckpointFolder.Found findCheckpoint(final List<Integer> ids)
     {
         return UncheckedIo.get(() ->
         {
             // Only a later event can prove a checkpoint.
             return checkpoints.newest(
                 (mark) -> mark.last().position() < end && mark.last().eventSeq() < firstWantedSeq,
-                (mark) -> ChainProbe.mismatch((chainId, from, handler) -> node.open(from, handler), mark.last()));
+                (mark) -> mismatch(nodes.get(holdersFirst(ids, mark.last().position()).get(0)), mark));
         });
     }
 
@@ -187,7 +282,7 @@ final class NodesCheck
             null == resumed ? new EventModel() : checkpoints.restore(resumed, new EventModel()));
     }
 
-    private void read(final int id, final StreamCheck stream, final long mark)
+    private void read(final int id, final StreamCheck stream, final long mark, final long untilSeq)
     {
         final NodeEventSource node = nodes.get(id);
         final boolean isFirst = null == truth;
@@ -198,6 +293,8 @@ final class NodesCheck
             {
                 if (!isDone[0])
                 {
+                    eventsRead++;
+                    bytesRead += length;
                     stream.onEvent(buffer, offset, length, endPosition);
                     if (null != ownModel)
                     {
@@ -205,9 +302,13 @@ final class NodesCheck
                         isAtCommandEnd = 0 != view.wrap(buffer, offset).header().lastOfCommand();
                     }
                     // A range ends at a command boundary, so that no transfer is half applied.
-                    isDone[0] = stream.position() >= end || (stream.position() >= mark || stream.size() >= lastSeq) &&
+                    isDone[0] = stream.position() >= end ||
+                        (stream.position() >= mark || stream.size() >= untilSeq) &&
                         0 != view.wrap(buffer, offset).header().lastOfCommand();
-                    progress.accept("node " + id + ", event " + eventSeq + ", " + 100 * endPosition / end + " %");
+                    if (0 == eventSeq % PROGRESS_EVENTS)
+                    {
+                        progress.accept("node " + id + ", event " + eventSeq + ", " + 100 * endPosition / end + " %");
+                    }
                 }
             }))
         {
@@ -299,7 +400,8 @@ final class NodesCheck
         final List<Check> checks = new ArrayList<>();
         streams.values().forEach((stream) -> checks.addAll(stream.checks()));
         agree.note((null == truth ? "" : "up to event " + truth.size() + " of ") + names(nodes.keySet()) +
-            notChecked());
+            lateSeqs.keySet().stream().map((id) -> ", node " + id + " only from event " + lateSeqs.get(id))
+            .collect(Collectors.joining()) + notChecked());
         checks.add(agree);
         return checks;
     }

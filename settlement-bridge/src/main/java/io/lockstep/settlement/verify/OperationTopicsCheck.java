@@ -38,10 +38,17 @@ final class OperationTopicsCheck
     private final Map<Integer, Source> sources = new HashMap<>();
     /** For each results partition that retention has truncated, the timestamp of its oldest remaining answer. */
     private final Map<Integer, Long> truncatedAtMs = new HashMap<>();
+    /** By results partition, the offset of the first answer whose event follows the range. */
+    private final Map<Integer, Long> laterAnswers = new HashMap<>();
+    private final Map<Integer, Integer> laterCounts = new HashMap<>();
+    /** By results partition, the offset of the first answer whose operation the bridge has not committed. */
+    private final Map<Integer, Long> uncommittedAnswers = new HashMap<>();
     private final StreamCheck stream;
     private final ExpectedLegs legs;
     private final RestoreTracker restores;
     private final SiteModel site;
+    private Map<Integer, Long> firstOperations;
+    private Map<Integer, Long> unreadAnswers = Map.of();
     private int resultPartitions;
     private long newestSeq;
 
@@ -53,6 +60,7 @@ final class OperationTopicsCheck
         /** By offset, the answer's timestamp. */
         private final Long2LongHashMap answeredAtMs = new Long2LongHashMap(Long.MIN_VALUE);
         private long committedOffset;
+        private long firstAnsweredOffset = Long.MAX_VALUE;
         private boolean areAnswersRetained;
     }
 
@@ -76,13 +84,70 @@ final class OperationTopicsCheck
         source(partition).committedOffset = offset;
     }
 
-    void onResultPartition(final int partition, final long beginOffset)
+    /**
+     * @param operationOffsets where an earlier run has stopped pairing, or null to begin at the first answered one.
+     * @param answerOffsets where that run has stopped reading answers.
+     */
+    void resume(final Map<Integer, Long> operationOffsets, final Map<Integer, Long> answerOffsets)
+    {
+        firstOperations = operationOffsets;
+        unreadAnswers = answerOffsets;
+    }
+
+    /**
+     * @param isTruncated whether retention has deleted answers that were not yet paired.
+     * @param sinceMs earlier answers are not read.
+     */
+    void onResultPartition(final int partition, final boolean isTruncated, final long sinceMs)
     {
         resultPartitions++;
-        if (beginOffset > 0)
+        if (isTruncated || Long.MIN_VALUE != sinceMs)
         {
-            truncatedAtMs.put(partition, Long.MAX_VALUE);
+            truncatedAtMs.put(partition, isTruncated ? Long.MAX_VALUE : sinceMs);
         }
+    }
+
+    /** Returns where to read each partition of balance.operations. Call this after the last answer. */
+    Map<Integer, Long> firstOperations(final Set<Integer> partitions)
+    {
+        return null != firstOperations ? firstOperations : partitions.stream().collect(Collectors.toMap(
+            (it) -> it, (it) -> Math.min(source(it).firstAnsweredOffset, source(it).committedOffset)));
+    }
+
+    Map<Integer, Long> committedOffsets()
+    {
+        return sources.keySet().stream().collect(Collectors.toMap((it) -> it, (it) -> source(it).committedOffset));
+    }
+
+    Map<Integer, Long> uncommittedAnswers()
+    {
+        return uncommittedAnswers;
+    }
+
+    Map<Integer, Long> laterAnswers()
+    {
+        return laterAnswers;
+    }
+
+    /** Only compares an answer with its event. Returns how many answers of later events its partition has had. */
+    int onAnswerOfRange(final ConsumerRecord<byte[], byte[]> stored)
+    {
+        final TopicRecord answer = new TopicRecord(stored, results);
+        if (stream.isInRange(answer.number("event_seq")) && answer.json().path("success").asBoolean())
+        {
+            checkVerdict(answer, restores.isLost(answer.number("event_seq"), stored.timestamp()));
+        }
+        return countLater(stored, answer.number("event_seq"));
+    }
+
+    private int countLater(final ConsumerRecord<byte[], byte[]> stored, final long eventSeq)
+    {
+        if (eventSeq <= stream.size() || restores.isLost(eventSeq, stored.timestamp()))
+        {
+            return 0;
+        }
+        laterAnswers.putIfAbsent(stored.partition(), stored.offset());
+        return laterCounts.merge(stored.partition(), 1, Integer::sum);
     }
 
     void onAnswer(final ConsumerRecord<byte[], byte[]> stored)
@@ -114,10 +179,11 @@ final class OperationTopicsCheck
             operation = hash(json.path("request_id").asText(), json.path("type").asText(), accountId,
                 answer.number("asset_id"), json.path("amount_raw").asText());
         }
-        remember(answer, operation, stored.timestamp());
+        countLater(stored, answer.number("event_seq"));
+        remember(answer, operation, stored);
     }
 
-    private void remember(final TopicRecord answer, final long operation, final long timeMs)
+    private void remember(final TopicRecord answer, final long operation, final ConsumerRecord<byte[], byte[]> stored)
     {
         final long partition = answer.number("partition");
         final long offset = answer.number("offset");
@@ -127,11 +193,18 @@ final class OperationTopicsCheck
             return;
         }
         final Source source = source((int)partition);
-        if (UNANSWERED != source.answered.put(offset, operation))
+        source.firstAnsweredOffset = Math.min(source.firstAnsweredOffset, offset);
+        if (offset >= source.committedOffset)
+        {
+            uncommittedAnswers.putIfAbsent(stored.partition(), stored.offset());
+        }
+        final boolean wasPaired = null != firstOperations && offset < firstOperations.getOrDefault((int)partition, 0L);
+        final boolean isNew = stored.offset() >= unreadAnswers.getOrDefault(stored.partition(), 0L);
+        if (UNANSWERED != source.answered.put(offset, operation) || wasPaired && isNew)
         {
             results.failRepeated(() -> "the answer to partition " + partition + " offset " + offset);
         }
-        source.answeredAtMs.put(offset, timeMs);
+        source.answeredAtMs.put(offset, stored.timestamp());
     }
 
     /** @param isLost whether the answer's event belongs to a history that a restore has lost. */

@@ -78,6 +78,7 @@ final class OrderModel
     void beginRange()
     {
         orders.values().removeIf((order) -> !order.isOpen());
+        orders.compact();
     }
 
     /** Starts an order list. Its orders have consecutive ids from the list's id. */

@@ -37,6 +37,7 @@ final class RowPresencePolicy
     private final Set<String> addedColumns = new HashSet<>();
     private final Set<TableGroup> omittedGroups = EnumSet.noneOf(TableGroup.class);
     private final LongSupplier clockMs;
+    private boolean isFilling;
 
     /** A row of history_progress: the first event from which a table group is complete. */
     private record Coverage(long sinceSeq, long sinceMs)
@@ -72,6 +73,17 @@ final class RowPresencePolicy
     void onFilling(final String id)
     {
         coverages.put(id, UNKNOWN);
+    }
+
+    /** Returns whether any group of tables is being filled. */
+    boolean isFilling()
+    {
+        return isFilling;
+    }
+
+    void onFillingGroup()
+    {
+        isFilling = true;
     }
 
     boolean isWhole(final String id)

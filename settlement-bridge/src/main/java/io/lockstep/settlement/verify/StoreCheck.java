@@ -1,6 +1,5 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.settlement.cql.Table;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.TableGroup;
@@ -29,33 +28,46 @@ public final class StoreCheck
         /** Returns false if the table does not exist. */
         boolean scan(String table, Consumer<Fields> target);
 
-        /** Passes the rows whose key starts with a prefix, in their order. */
-        default void read(final CompactKey prefix, final Consumer<Fields> target)
+        /** Passes the rows of each slice, in the order of the slices. Returns false if the table does not exist. */
+        default boolean read(final Table table, final List<KeySlice> slices, final Consumer<Fields> target)
         {
-            throw new UnsupportedOperationException("this source has no compact layout");
+            throw new UnsupportedOperationException("this source can only scan");
+        }
+
+        /**
+         * Passes whole partitions in token order, until at least {@code minRows} rows have been passed.
+         *
+         * @param token the last one that was read, or null to begin.
+         * @return the last token that was read, or null at the table's end.
+         */
+        default String scanAfter(
+            final Table table, final String token, final long minRows, final Consumer<Fields> target)
+        {
+            throw new UnsupportedOperationException("this source has no tokens");
         }
     }
 
     /** Creates a check for a store without retention, and a stream that has ended. */
     public StoreCheck(final StreamCheck stream, final EventModel model)
     {
-        this(stream, model, new RowPresencePolicy(), () -> false);
+        this(stream, model, new RowPresencePolicy(), () -> false, RangeMode.SCAN);
     }
 
     /** Creates a check for the tables of a configuration, and a stream that has ended. */
     public StoreCheck(final StreamCheck stream, final EventModel model, final SettlementConfiguration configuration)
     {
-        this(stream, model, new RowPresencePolicy(configuration, System::currentTimeMillis), () -> false);
+        this(stream, model, new RowPresencePolicy(configuration, System::currentTimeMillis), () -> false,
+            RangeMode.SCAN);
     }
 
     /** {@code hasLaterEvents} is called after the last row, and only if a row seems newer than the range. */
     StoreCheck(
         final StreamCheck stream, final EventModel model, final RowPresencePolicy scope,
-        final BooleanSupplier hasLaterEvents)
+        final BooleanSupplier hasLaterEvents, final RangeMode mode)
     {
         this.hasLaterEvents = hasLaterEvents;
         control = new ControlTablesCheck(stream, model, scope);
-        compact = scope.isOmitted(TableGroup.COMPACT) ? null : new CompactCheck(stream, model, scope);
+        compact = scope.isOmitted(TableGroup.COMPACT) ? null : new CompactCheck(stream, model, scope, mode);
         for (final Table table : Table.values())
         {
             if (TableGroup.COMPACT == table.group() && (null == compact || Table.TRANSFERS != table))
@@ -70,28 +82,25 @@ public final class StoreCheck
             }
             else if (!ControlTablesCheck.TABLES.contains(table.cqlName()))
             {
-                tables.put(table.cqlName(), new TableCheck(table, stream, model, scope));
+                tables.put(table.cqlName(), new TableCheck(table, stream, model, scope, mode));
             }
         }
     }
 
     void read(final RowSource source)
     {
-        ControlTablesCheck.TABLES.forEach((table) -> scan(source, table, (row) -> control.onRow(table, row)));
-        tables.forEach((table, check) ->
-        {
-            scan(source, table, check::onRow);
-            check.endRows();
-        });
+        ControlTablesCheck.TABLES.forEach(
+            (table) -> requireTable(table, source.scan(table, (row) -> control.onRow(table, row))));
+        tables.forEach((table, check) -> requireTable(table, check.read(source)));
         if (null != compact)
         {
             compact.read(source, control.compactSeq());
         }
     }
 
-    private void scan(final RowSource source, final String table, final Consumer<Fields> target)
+    private void requireTable(final String table, final boolean exists)
     {
-        if (!source.scan(table, target))
+        if (!exists)
         {
             final Check check = new Check("cql tables");
             check.require(false, () -> "table " + table + " does not exist");

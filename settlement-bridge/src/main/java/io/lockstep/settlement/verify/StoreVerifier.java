@@ -17,6 +17,8 @@ final class StoreVerifier
 
     private final SettlementConfiguration configuration;
     private final VerifyResult result;
+    private final ReadCounter records = new ReadCounter();
+    private final ReadCounter rows = new ReadCounter();
     private long newestSeq;
 
     StoreVerifier(final SettlementConfiguration configuration, final VerifyResult result)
@@ -25,7 +27,7 @@ final class StoreVerifier
         this.result = result;
     }
 
-    void verifyKafka(final StreamCheck truth, final EventModel model)
+    void verifyKafka(final StreamCheck truth, final EventModel model, final RangeMode mode)
     {
         verify(KAFKA, () ->
         {
@@ -34,30 +36,60 @@ final class StoreVerifier
                 reader.awaitEvent(truth.size());
                 final KafkaCheck check = reader.withoutGaps(() ->
                 {
-                    final KafkaCheck pass = new KafkaCheck(truth, model);
+                    final KafkaCheck pass = new KafkaCheck(truth, model, mode);
                     reader.read(pass);
                     return pass;
                 });
+                records.add(reader.counter().items(), reader.counter().bytes());
                 newestSeq = Math.max(newestSeq, check.newestSeq());
                 return check.finish();
             }
         });
     }
 
-    void verifyTables(final StreamCheck truth, final EventModel model, final BooleanSupplier hasLaterEvents)
+    void verifyTables(
+        final StreamCheck truth, final EventModel model, final BooleanSupplier hasLaterEvents, final RangeMode mode)
     {
         verify(CQL, () ->
         {
             try (StoreReader reader = new StoreReader(configuration))
             {
                 reader.awaitEvent(truth.size());
-                final StoreCheck check = new StoreCheck(
-                    truth, model, new RowPresencePolicy(configuration, System::currentTimeMillis), hasLaterEvents);
+                final StoreCheck check = new StoreCheck(truth, model, scope(), hasLaterEvents, mode);
                 reader.read(check);
+                rows.add(reader.counter().items(), reader.counter().bytes());
                 newestSeq = Math.max(newestSeq, check.newestSeq());
                 return check.finish();
             }
         });
+    }
+
+    /** Continues the pass. Returns false if the store was unreadable, which leaves the pass in no defined state. */
+    boolean findSurplus(final SurplusPass pass, final long maxRows)
+    {
+        verify(CQL, () ->
+        {
+            try (StoreReader reader = new StoreReader(configuration))
+            {
+                final List<Check> checks = pass.run(reader, scope(), maxRows);
+                rows.add(reader.counter().items(), reader.counter().bytes());
+                newestSeq = Math.max(newestSeq, pass.newestSeq());
+                return checks;
+            }
+        });
+        return result.isReadable(CQL);
+    }
+
+    private RowPresencePolicy scope()
+    {
+        return new RowPresencePolicy(configuration, System::currentTimeMillis);
+    }
+
+    /** Returns what was read, for the report. */
+    String reads()
+    {
+        return records.items() + " records of " + records.bytes() + " bytes, " +
+            rows.items() + " rows of " + rows.bytes() + " bytes";
     }
 
     private void verify(final String store, final Supplier<List<Check>> comparison)

@@ -40,7 +40,12 @@ public final class StreamCheck
     StreamCheck(final String name, final long chainId, final Checkpoint last)
     {
         this(name);
-        this.chainId = chainId;
+        continueAfter(chainId, last);
+    }
+
+    private void continueAfter(final long itsChainId, final Checkpoint last)
+    {
+        chainId = itsChainId;
         sizeBefore = last.eventSeq();
         position = last.position();
         hash = last.chainHash();
@@ -76,6 +81,15 @@ public final class StreamCheck
         chain.require(actualHash == expectedHash, () -> "event " + eventSeq + " breaks the hash chain");
         hashes.addLong(actualHash);
         positions.addLong(position);
+    }
+
+    /** Lets an empty range skip the events of another copy's range that begin before a position. */
+    void skipTo(final long startPosition, final StreamCheck other)
+    {
+        for (long eventSeq = size() + 1; position < startPosition && eventSeq <= other.size(); eventSeq++)
+        {
+            continueAfter(other.chainId, new Checkpoint(eventSeq, other.position(eventSeq), other.hash(eventSeq)));
+        }
     }
 
     /** Starts a new range after the last event, and drops the earlier hashes. */
@@ -141,7 +155,7 @@ public final class StreamCheck
         check.require(size() == other.size(),
             () -> other.name + " ends at event " + other.size() + ", " + name + " at " + size());
         final long common = Math.min(size(), other.size());
-        for (long eventSeq = firstSeq(); eventSeq <= common; eventSeq++)
+        for (long eventSeq = Math.max(firstSeq(), other.firstSeq()); eventSeq <= common; eventSeq++)
         {
             final long seq = eventSeq;
             check.require(hash(eventSeq) == other.hash(eventSeq),

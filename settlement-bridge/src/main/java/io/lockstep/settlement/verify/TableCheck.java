@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,7 +29,10 @@ final class TableCheck
     private final StreamCheck stream;
     private final EventModel model;
     private final RowPresencePolicy scope;
-    private final String seqColumn;
+    private final RangeMode mode;
+    private final RowDigest verified;
+    /** The closed rows that a scan finds. */
+    private final RowDigest found;
     private final LongHashSet seen = new LongHashSet();
     private final List<Object[]> surplus = new ArrayList<>();
     private final List<Object[]> missing = new ArrayList<>();
@@ -37,31 +41,87 @@ final class TableCheck
     private final List<Object[]> surplusUnlessLater = new ArrayList<>();
     private long newestSeq;
 
-    TableCheck(final Table table, final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
+    TableCheck(
+        final Table table, final StreamCheck stream, final EventModel model, final RowPresencePolicy scope,
+        final RangeMode mode)
     {
+        this.mode = mode;
         this.table = table;
         this.stream = stream;
         this.model = model;
         this.scope = scope;
         check = new Check("cql " + table.cqlName());
         unlessLater = new Check(check.name());
-        seqColumn = table.columns().contains("output_sequence") ? "output_sequence" : "event_seq";
+        verified = ExpectedTables.isHistory(table) ? model.digest(table) : new RowDigest();
+        verified.extend(stream.firstSeq(), stream.size());
+        found = verified.emptyCopy();
     }
 
-    void onRow(final Fields row)
+    /** Returns the column that names the last event that wrote the row. */
+    static String lastSeqColumn(final Table table, final Fields row)
+    {
+        return switch (table)
+        {
+            case SETTLED_TRADES, USER_TRADES -> "output_sequence";
+            case DEPOSITS_AND_WITHDRAWALS ->
+                row.number("ended_seq") > row.number("event_seq") ? "ended_seq" : "event_seq";
+            default -> "event_seq";
+        };
+    }
+
+    /** Compares the rows that the mode asks for. Returns false if the table does not exist. */
+    boolean read(final StoreCheck.RowSource source)
+    {
+        final boolean exists;
+        if (RangeMode.SCAN == mode || RangeMode.INNER != mode && !ExpectedTables.isHistory(table))
+        {
+            exists = source.scan(table.cqlName(), this::onRow);
+        }
+        else
+        {
+            final KeySlicePlanner planner = new KeySlicePlanner(table);
+            forEachUnseen((expected) -> planner.add(expected.cells()));
+            exists = source.read(table, planner.slices(), this::onRow);
+        }
+        endRows();
+        return exists;
+    }
+
+    /** An open row that the range has not changed waits for the last range. */
+    private void forEachUnseen(final Consumer<ExpectedRow> action)
+    {
+        model.tables().forEachExcept(table, seen, (expected) ->
+        {
+            if (RangeMode.INNER != mode || expected.lastSeq() >= stream.firstSeq() || !model.isOpen(expected))
+            {
+                action.accept(expected);
+            }
+        });
+    }
+
+    private long digestSeq(final long rowSeq)
+    {
+        return Table.FILLED_BUCKETS == table ? RowDigest.NO_SEQ : rowSeq;
+    }
+
+    private void onRow(final Fields row)
     {
         final Object[] cells = new Object[table.columns().size()];
         Arrays.setAll(cells, (i) -> CellCodec.normalise(row.get(table.columns().get(i))));
         final long keyHash = CellCodec.hash(cells, table.primaryKeyColumns());
         final ExpectedRow expected = model.tables().find(table, keyHash);
-        final String lastSeqColumn = Table.DEPOSITS_AND_WITHDRAWALS == table &&
-            row.number("ended_seq") > row.number(seqColumn) ? "ended_seq" : seqColumn;
+        final String lastSeqColumn = lastSeqColumn(table, row);
         final long rowSeq = Table.FILLED_BUCKETS == table ? Fields.MISSING : row.number(lastSeqColumn);
         newestSeq = Math.max(newestSeq, rowSeq);
 
+        if (null != expected && !model.isOpen(expected))
+        {
+            verified.add(digestSeq(rowSeq), keyHash, expected.firstSeq(), expected.beginMs());
+            found.add(digestSeq(rowSeq), keyHash);
+        }
         if (null == expected)
         {
-            onUnexpected(row, cells, rowSeq);
+            onUnexpected(row, cells, rowSeq, keyHash);
         }
         else if (!seen.add(keyHash))
         {
@@ -106,41 +166,26 @@ final class TableCheck
         return Table.ORDER_HISTORY == table && "stop_price".equals(column) && value.equals(Fields.MISSING);
     }
 
-    private void onUnexpected(final Fields row, final Object[] cells, final long rowSeq)
+    private void onUnexpected(final Fields row, final Object[] cells, final long rowSeq, final long keyHash)
     {
-        if (rowSeq > stream.size() || Table.FILLED_BUCKETS == table && mayBeFilledLater(row))
+        if (rowSeq > stream.size() || Table.FILLED_BUCKETS == table && model.mayBeFilledLater(row))
         {
             failSurplus(unlessLater, surplusUnlessLater, cells);
         }
-        else if (!isOfEarlierRange(rowSeq))
+        else if (ExpectedTables.isHistory(table) && digestSeq(rowSeq) >= 1 && digestSeq(rowSeq) < stream.firstSeq())
+        {
+            found.add(digestSeq(rowSeq), keyHash);
+        }
+        else if (Fields.MISSING != rowSeq || !mayLoseSeq(table, scope))
         {
             failSurplus(check, surplus, cells);
         }
     }
 
-    /**
-     * Returns whether an unexpected row may belong to an earlier range. A mutable row may have lost its eventSeq: if
-     * the retention was shortened between its writes, its latest cells expire before the older ones.
-     */
-    private boolean isOfEarlierRange(final long rowSeq)
+    /** If the retention was shortened between a row's writes, its latest cells expire before the older ones. */
+    static boolean mayLoseSeq(final Table table, final RowPresencePolicy scope)
     {
-        return Fields.MISSING == rowSeq ? scope.expires(table) && MUTABLE.contains(table) :
-            rowSeq >= 1 && rowSeq < stream.firstSeq();
-    }
-
-    /** filled_buckets has no eventSeq, so infer from the bucket whether a later event could have written the row. */
-    private boolean mayBeFilledLater(final Fields row)
-    {
-        final long lastId = switch (row.text("of_table"))
-        {
-            case "market_trades" -> model.lastTradeId();
-            case "money_movements", "audit_events", "rejected_commands" -> stream.size();
-            case "order_history" -> model.orders().accountSeq(row.number("owner_id")) + ExpectedTables.BUCKET_SIZE;
-            default -> Long.MAX_VALUE;
-        };
-        final long bucket = row.number("bucket");
-        return bucket >= lastId / ExpectedTables.BUCKET_SIZE &&
-            row.number("era") == bucket / ExpectedTables.BUCKET_SIZE;
+        return scope.expires(table) && MUTABLE.contains(table);
     }
 
     private void failSurplus(final Check target, final List<Object[]> rows, final Object[] cells)
@@ -160,22 +205,35 @@ final class TableCheck
 
     private String name(final Object[] cells)
     {
+        return name(table, cells);
+    }
+
+    static String name(final Table table, final Object[] cells)
+    {
         return IntStream.range(0, table.primaryKeyColumns())
             .mapToObj((i) -> table.columns().get(i) + "=" + Check.shown(cells[i]))
             .collect(Collectors.joining(" ", "row ", ""));
     }
 
-    /** Reports the missing rows. Call this after the table's last row. */
-    void endRows()
+    private void endRows()
     {
-        model.tables().forEachExcept(table, seen, (expected) ->
+        final boolean mayBeFilled = model.hasSeenFill(scope.isFilling());
+        forEachUnseen((expected) ->
         {
+            if (!model.isOpen(expected))
+            {
+                verified.addAbsent(digestSeq(expected.lastSeq()));
+            }
             if (scope.isRequired(expected))
             {
                 check.failMissing(() -> name(expected.cells()));
                 remember(missing, expected.cells());
             }
         });
+        if (RangeMode.SCAN == mode)
+        {
+            verified.reportSurplus(found, table, mayBeFilled, check);
+        }
         seen.clear();
         seen.compact();
     }

@@ -9,6 +9,8 @@ import io.lockstep.settlement.source.MediaDriverLauncher;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +27,9 @@ public final class Verify
     private static final long NODE_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A range ends with a command, so the one before --from-event must begin to end somewhat earlier. */
+    private static final long COMMAND_MARGIN_EVENTS = 1_000;
+
     private final VerifyCommandLine commandLine;
     private final Set<Integer> leftOut;
     private final NodesCheck nodes;
@@ -36,6 +41,9 @@ public final class Verify
     private long printedNs = System.nanoTime();
     private long firstSeq;
     private Boolean hasLaterEvents;
+    private CheckpointFolder checkpoints;
+    /** The checkpoint that this run has written last, or null. */
+    private Path checkpoint;
 
     private Verify(final VerifyCommandLine commandLine, final Set<Integer> leftOut, final String aeronDir)
     {
@@ -97,6 +105,7 @@ public final class Verify
 
     private int report() throws IOException
     {
+        System.err.println("verify: read " + nodes.reads() + ", " + stores.reads());
         result.lines().forEach(System.out::println);
         final long tookMs = System.currentTimeMillis() - startedMs;
         System.out.println((result.isOk() ? "ok    " : "FAIL  ") + "all: " + result.checks().size() + " checks, " +
@@ -126,9 +135,28 @@ public final class Verify
     {
         if (null != commandLine.checkpointDir)
         {
-            nodes.useCheckpoints(new CheckpointFolder(commandLine.checkpointDir, "verify",
-                commandLine.configuration.clusterKeyFile()), commandLine.checkpointBeforeSeq());
+            checkpoints = folder("verify");
+            nodes.useCheckpoints(checkpoints, commandLine.checkpointBeforeSeq());
         }
+        if (!commandLine.isOnlySurplus)
+        {
+            verifyRanges();
+        }
+        else if (!nodes.loadCheckpoint())
+        {
+            result.addUnreadable("checkpoints", "no checkpoint in " + commandLine.checkpointDir + " is continued by " +
+                "the nodes' events; run verify --checkpoints first. " + nodes.failures());
+            return;
+        }
+        if (commandLine.isOnlySurplus || commandLine.hasSurplusPass() && result.isOk() && null != checkpoint)
+        {
+            findSurplus();
+        }
+    }
+
+    private void verifyRanges() throws IOException
+    {
+        nodes.endRangeAt(commandLine.firstSeq() - COMMAND_MARGIN_EVENTS);
         boolean hasMore = true;
         while (hasMore)
         {
@@ -148,7 +176,11 @@ public final class Verify
             {
                 firstSeq = 0 == firstSeq ? truth.firstSeq() : firstSeq;
                 hasLaterEvents = hasMore ? Boolean.TRUE : null;
-                verifyStores(truth, nodes.model());
+                verifyStores(truth, nodes.model(), mode(hasMore));
+                if (hasMore)
+                {
+                    saveCheckpoint();
+                }
             }
         }
 
@@ -157,7 +189,39 @@ public final class Verify
             result.addUnreadable(
                 "stores", "--from-event: the nodes have recorded events up to " + nodes.truth().size() + " only");
         }
-        else if (stores.newestSeq() > 0)
+        // For a range of the past, this would read every later event.
+        if (1 == commandLine.firstSeq() || !nodes.isCut())
+        {
+            requireStoredEventsRecorded();
+        }
+        saveCheckpoint();
+        if (null != checkpoint)
+        {
+            checkpoints.keepLast(commandLine.keptCheckpoints);
+        }
+    }
+
+    /** A run from event 1 reads as much as one scan does, so its last range scans for the surplus rows of all. */
+    private RangeMode mode(final boolean hasMore)
+    {
+        if (commandLine.scansEachRange)
+        {
+            return RangeMode.SCAN;
+        }
+        if (hasMore)
+        {
+            return RangeMode.INNER;
+        }
+        if (nodes.isCut() && commandLine.isPartial())
+        {
+            return RangeMode.CUT;
+        }
+        return 1 == firstSeq ? RangeMode.SCAN : RangeMode.LAST;
+    }
+
+    private void requireStoredEventsRecorded()
+    {
+        if (stores.newestSeq() > 0)
         {
             final Check phantoms = new Check("stored events are recorded");
             final long recorded = recordedEvent(stores.newestSeq());
@@ -165,18 +229,51 @@ public final class Verify
                 () -> "a store holds event " + stores.newestSeq() + ", the cluster has recorded " + recorded);
             result.add(List.of(phantoms));
         }
-        // A later run skips these events, so each of them must have been compared.
-        if (result.isOk() && firstSeq == nodes.firstSeq() && leftOut.isEmpty())
-        {
-            nodes.saveCheckpoint();
-        }
     }
 
-    private void verifyStores(final StreamCheck truth, final EventModel model)
+    /** Each range replaces the checkpoint of the one before, so that an interrupted run resumes. */
+    private void saveCheckpoint() throws IOException
+    {
+        // A later run skips these events, so each of them must have been compared.
+        final Path saved =
+            result.isOk() && firstSeq == nodes.firstSeq() && leftOut.isEmpty() ? nodes.saveCheckpoint() : null;
+        if (null != saved && null != checkpoint && !saved.equals(checkpoint))
+        {
+            Files.deleteIfExists(checkpoint);
+        }
+        checkpoint = saved;
+    }
+
+    private CheckpointFolder folder(final String kind) throws IOException
+    {
+        return new CheckpointFolder(commandLine.checkpointDir, kind, commandLine.configuration.clusterKeyFile());
+    }
+
+    private void findSurplus() throws IOException
+    {
+        beginStage("the database for surplus rows");
+        final CheckpointFolder folder = folder("surplus");
+        final CheckpointFolder.Found found = nodes.newestOf(folder);
+        final SurplusPass pass =
+            null == found ? new SurplusPass(nodes.model()) : folder.restore(found, new SurplusPass(new EventModel()));
+        if (stores.findSurplus(pass, null == commandLine.surplusRows ? Long.MAX_VALUE : commandLine.surplusRows))
+        {
+            requireStoredEventsRecorded();
+            // The newest mark proves the pass's history, also once the events of its first one are purged.
+            if (!pass.isComplete())
+            {
+                folder.save(nodes.lastMark(), pass);
+            }
+            folder.keepLast(pass.isComplete() ? 0 : 1);
+        }
+        endStage("surplus");
+    }
+
+    private void verifyStores(final StreamCheck truth, final EventModel model, final RangeMode mode)
     {
         final String range = "events " + truth.firstSeq() + " to " + truth.size();
         beginStage(range + " in Kafka");
-        stores.verifyKafka(truth, model);
+        stores.verifyKafka(truth, model, mode);
         endStage("kafka");
 
         beginStage(range + " in the database");
@@ -187,7 +284,7 @@ public final class Verify
                 hasLaterEvents = recordedEvent(truth.size() + 1) > truth.size();
             }
             return hasLaterEvents;
-        });
+        }, mode);
         endStage("cql");
     }
 

@@ -37,6 +37,20 @@ final class VerifyCommandLine implements Callable<Integer>
     @Option(names = "--checkpoints", paramLabel = "DIR", description = CheckpointFolder.HELP)
     Path checkpointDir;
 
+    @Option(names = "--keep-checkpoints", paramLabel = "N",
+        description = "After writing a checkpoint, delete all but the last N. Default: keep all")
+    int keptCheckpoints = Integer.MAX_VALUE;
+
+    @Option(names = "--surplus", paramLabel = "ROWS",
+        description = "Also continue the pass for surplus rows, for about this many rows. Needs --checkpoints.")
+    Long surplusRows;
+
+    @Option(names = "--only-surplus", description = "Do nothing but that pass, from the newest checkpoint.")
+    boolean isOnlySurplus;
+
+    @Option(names = "--scan", description = "Scan the whole tables for each range, to name its surplus rows.")
+    boolean scansEachRange;
+
     @Option(names = "--metrics-file", paramLabel = "FILE", description = "Write the result for Prometheus.")
     Path metricsFile;
 
@@ -47,8 +61,33 @@ final class VerifyCommandLine implements Callable<Integer>
         {
             throw new ConfigurationException("--to-event: must be at least " + firstSeq + ", not " + lastSeq);
         }
+        if (keptCheckpoints < 1)
+        {
+            throw new ConfigurationException("--keep-checkpoints: must be at least 1, not " + keptCheckpoints);
+        }
+        if (null != surplusRows && surplusRows < 1)
+        {
+            throw new ConfigurationException("--surplus: must be at least 1, not " + surplusRows);
+        }
+        if (hasSurplusPass() &&
+            (null == checkpointDir || null != firstSeq || Long.MAX_VALUE != lastSeq || null != leftOut))
+        {
+            throw new ConfigurationException("--surplus and --only-surplus: need --checkpoints, and exclude " +
+                "--from-event, --to-event and " + WITHOUT_NODE);
+        }
         return Verify.execute(this,
             null == leftOut ? Set.of() : nodes(leftOut, configuration.clusterArchives().split(",").length));
+    }
+
+    boolean hasSurplusPass()
+    {
+        return isOnlySurplus || null != surplusRows;
+    }
+
+    /** Whether the run is asked for less than the whole history. */
+    boolean isPartial()
+    {
+        return null != checkpointDir || null != firstSeq;
     }
 
     /** The first event to compare with the stores. */

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,23 @@ class CheckpointFolderTest
     private static CheckpointFolder.Found newest(final CheckpointFolder of) throws IOException
     {
         return of.newest((mark) -> true, (mark) -> null);
+    }
+
+    @Test
+    void shouldKeepTheCheckpointsThatWereWrittenLast(@TempDir final Path own) throws IOException
+    {
+        final CheckpointFolder folder = new CheckpointFolder(own, "test", Files.writeString(own.resolve("key"), "key"));
+        final List<Path> files = new ArrayList<>();
+        // A restore has lost event 900.
+        for (final long eventSeq : new long[]{100, 900, 200, 300})
+        {
+            files.add(folder.save(new CheckpointFolder.Mark(1, new Checkpoint(eventSeq, 64, 1), 0), "state"));
+            Files.setLastModifiedTime(files.get(files.size() - 1), FileTime.fromMillis(1_000L * files.size()));
+        }
+
+        folder.keepLast(2);
+
+        assertEquals(files.subList(2, 4), files.stream().filter(Files::exists).toList());
     }
 
     @Test

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tables as the bridge's mapper fills them, for a test to damage. */
 public final class MemoryTables implements StoreCheck.RowSource
 {
     private final Map<String, List<Map<String, Object>>> tables = new TreeMap<>();
+    long rowsRead;
 
     public MemoryTables(final List<SettlementEvent> events)
     {
@@ -99,7 +101,55 @@ public final class MemoryTables implements StoreCheck.RowSource
     @Override
     public boolean scan(final String table, final Consumer<Fields> target)
     {
+        rowsRead += rows(table).size();
         rows(table).forEach((row) -> target.accept(row::get));
         return true;
+    }
+
+    private static List<Object> key(final Table table, final Map<String, Object> row, final int length)
+    {
+        return table.columns().subList(0, length).stream().map((name) -> CellCodec.normalise(row.get(name))).toList();
+    }
+
+    @Override
+    public boolean read(final Table table, final List<KeySlice> slices, final Consumer<Fields> target)
+    {
+        final Map<Integer, Map<List<Object>, List<Map<String, Object>>>> indexes = new HashMap<>();
+        for (final KeySlice slice : slices)
+        {
+            final Map<List<Object>, List<Map<String, Object>>> index = indexes.computeIfAbsent(slice.prefix().size(),
+                (length) -> rows(table.cqlName()).stream()
+                .collect(Collectors.groupingBy((it) -> key(table, it, length))));
+            for (final Map<String, Object> row : index.getOrDefault(slice.prefix(), List.of()))
+            {
+                final Object next = CellCodec.normalise(row.get(table.columns().get(slice.prefix().size())));
+                if ((null == slice.anyOf() || slice.anyOf().contains(next)) &&
+                    (null == slice.first() || slice.first() <= (Long)next && (Long)next <= slice.last()))
+                {
+                    rowsRead++;
+                    target.accept(row::get);
+                }
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public String scanAfter(final Table table, final String token, final long minRows, final Consumer<Fields> target)
+    {
+        final TreeMap<String, List<Map<String, Object>>> partitions = rows(table.cqlName()).stream().collect(
+            Collectors.groupingBy((row) -> key(table, row, table.partitionKeyColumns()).toString(), TreeMap::new,
+            Collectors.toList()));
+        final long limit = rowsRead + Math.min(minRows, Integer.MAX_VALUE);
+        for (final String next : partitions.tailMap(null == token ? "" : token, false).keySet())
+        {
+            if (rowsRead >= limit)
+            {
+                return partitions.lowerKey(next);
+            }
+            rowsRead += partitions.get(next).size();
+            partitions.get(next).forEach((row) -> target.accept(row::get));
+        }
+        return null;
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 final class MemoryTopics implements KafkaCheck.RecordSource
 {
     final Map<Integer, Long> answered = new HashMap<>();
+    String topicId = "first";
+    long recordsRead;
     private final Map<String, List<Message>> topics = new HashMap<>();
     private final Map<String, long[]> deleted = new HashMap<>();
 
@@ -86,16 +88,53 @@ final class MemoryTopics implements KafkaCheck.RecordSource
     }
 
     @Override
-    public void scan(final String topic, final Consumer<ConsumerRecord<byte[], byte[]>> target)
+    public Map<Integer, Long> endOffsets(final String topic)
+    {
+        final Map<Integer, Long> ends = beginOffsets(topic);
+        messages(topic).forEach((message) -> ends.merge(message.partition, 1L, Long::sum));
+        return ends;
+    }
+
+    @Override
+    public Map<Integer, Long> offsetsAt(final String topic, final long timeMs)
+    {
+        final Map<Integer, Long> offsets = beginOffsets(topic);
+        messages(topic).stream().filter((message) -> message.timeMs < timeMs)
+            .forEach((message) -> offsets.merge(message.partition, 1L, Long::sum));
+        return offsets;
+    }
+
+    @Override
+    public String topicId(final String topic)
+    {
+        return topicId;
+    }
+
+    @Override
+    public Map<Integer, Long> scan(
+        final String topic, final Map<Integer, Long> from, final Predicate<ConsumerRecord<byte[], byte[]>> target)
     {
         final long[] offsets = deleted(topic).clone();
+        final Map<Integer, Long> stops = new HashMap<>();
         for (final Message message : messages(topic))
         {
+            if (offsets[message.partition] < from.getOrDefault(message.partition, Long.MAX_VALUE) ||
+                stops.containsKey(message.partition))
+            {
+                offsets[message.partition]++;
+                continue;
+            }
+            recordsRead++;
             final ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(topic, message.partition,
                 offsets[message.partition]++, message.timeMs, TimestampType.CREATE_TIME, 0, 0, message.key,
                 message.value, new org.apache.kafka.common.header.internals.RecordHeaders(), Optional.empty());
             message.headers.forEach((name, text) -> record.headers().add(name, text.getBytes(StandardCharsets.UTF_8)));
-            target.accept(record);
+            if (!target.test(record))
+            {
+                stops.put(message.partition, record.offset());
+            }
         }
+        from.keySet().forEach((partition) -> stops.putIfAbsent(partition, offsets[partition]));
+        return stops;
     }
 }

@@ -35,6 +35,7 @@ class NodesCheckTest
     {
         private int recorded;
         private int recordedLater;
+        private int lacking;
         private boolean isDown;
         private boolean isBroken;
 
@@ -55,8 +56,18 @@ class NodesCheckTest
         }
 
         @Override
+        public long startPosition()
+        {
+            return 0 == lacking ? 0 : events.get(lacking - 1).position();
+        }
+
+        @Override
         public EventSource.Tail open(final Checkpoint checkpoint, final EventHandler handler)
         {
+            if (checkpoint.eventSeq() < lacking)
+            {
+                throw new IllegalStateException("the events are deleted");
+            }
             return new EventSource.Tail()
             {
                 private int next = (int)checkpoint.eventSeq();
@@ -119,6 +130,26 @@ class NodesCheckTest
         assertEquals("ok    nodes agree: " + 2 * (EVENTS + 1) + " checked, up to event " + EVENTS +
             " of nodes 0, 1, 2", agree(check).line());
         assertEquals(EVENTS, check.model().events());
+    }
+
+    @Test
+    void shouldCompareANodeThatHasOnlyTheTailFromThereOn()
+    {
+        nodes[0].lacking = 100;
+        final NodesCheck check = new NodesCheck(List.of(nodes), Set.of(), SILENCE_NS,
+            events.get(EVENTS / 10).position(), Long.MAX_VALUE, (progress) ->
+            {
+            });
+        boolean hasMore = true;
+        while (hasMore)
+        {
+            hasMore = check.next();
+        }
+        assertTrue(agree(check).line().matches("ok .* event 300 of nodes 0, 1, 2, node 0 only from event 101"),
+            agree(check).line());
+
+        nodes[0].isBroken = true;
+        assertBroken(run(), "node 0 cannot be read");
     }
 
     @Test

@@ -348,7 +348,7 @@ class TopicVerificationTest
     private String balances()
     {
         final VerifyResult result = new VerifyResult();
-        new StoreVerifier(configuration, result).verifyKafka(verified.stream(), verified.model());
+        new StoreVerifier(configuration, result).verifyKafka(verified.stream(), verified.model(), RangeMode.LAST);
         assertEquals(0, result.exitCode(), result.lines().toString());
         return result.lines().stream().filter((line) -> line.contains("balance.events")).findFirst().orElseThrow();
     }

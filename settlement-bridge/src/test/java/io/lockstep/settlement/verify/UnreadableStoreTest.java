@@ -66,7 +66,7 @@ class UnreadableStoreTest
         {
             store.prime(PrimeDsl.when(QUERY).then(PrimeDsl.readTimeout(ConsistencyLevel.LOCAL_QUORUM, 0, 1, false)));
             new StoreVerifier(store(address.getPort(), 0), result)
-                .verifyTables(verified.stream(), verified.model(), () -> false);
+                .verifyTables(verified.stream(), verified.model(), () -> false, RangeMode.SCAN);
             assertUnreadable("cannot read table orders in 3 attempts");
 
             store.clearLogs();
@@ -89,7 +89,7 @@ class UnreadableStoreTest
     void shouldExitWithTwoWhenNoCqlNodeAnswersUnlessSomethingDiffers() throws IOException
     {
         new StoreVerifier(store(TestPorts.findPort(), 0), result)
-            .verifyTables(verified.stream(), verified.model(), () -> false);
+            .verifyTables(verified.stream(), verified.model(), () -> false, RangeMode.SCAN);
         assertUnreadable("cannot connect in 3 attempts");
 
         final Check check = new Check("kafka engine.outputs");

@@ -128,11 +128,12 @@ final class VerifiedSystem
             feed(other, otherNode, from, to == events.size() ? otherNode.size() : to);
             truth.compare(other, agree);
             events.subList(from, to).forEach((event) -> model.onEvent(event.buffer(), 0));
-            final KafkaCheck kafka = new KafkaCheck(truth, model);
+            final RangeMode mode = to < verifiedEvents ? RangeMode.INNER : RangeMode.SCAN;
+            final KafkaCheck kafka = new KafkaCheck(truth, model, mode);
             kafka.read(topics);
             result.add(kafka.finish());
-            final StoreCheck store = new StoreCheck(
-                truth, model, new RowPresencePolicy(configuration, () -> nowMs), () -> truth.size() < events.size());
+            final StoreCheck store = new StoreCheck(truth, model,
+                new RowPresencePolicy(configuration, () -> nowMs), () -> truth.size() < events.size(), mode);
             store.read(tables);
             result.add(store.finish());
             from = to;
@@ -155,7 +156,7 @@ final class VerifiedSystem
         return broken;
     }
 
-    private MemoryTopics topics()
+    MemoryTopics topics()
     {
         final MemoryTopics topics = new MemoryTopics();
         final EventView view = new EventView();

@@ -47,6 +47,20 @@ public final class VerifyCommand extends InstanceCommand
     @Option(names = "--to-event", paramLabel = "N", description = "Stop after this eventSeq.")
     private Long lastEventSeq;
 
+    @Option(names = "--keep-checkpoints", paramLabel = "N",
+        description = "After writing a checkpoint, delete all but the last N. Default: keep all")
+    private Integer keptCheckpoints;
+
+    @Option(names = "--surplus", paramLabel = "ROWS",
+        description = "Also continue the pass for surplus rows, for about this many rows. Needs --checkpoints.")
+    private Long surplusRows;
+
+    @Option(names = "--only-surplus", description = "Do nothing but that pass, from the newest checkpoint.")
+    private boolean isOnlySurplus;
+
+    @Option(names = "--scan", description = "Scan the whole tables for each range, to name its surplus rows.")
+    private boolean scansEachRange;
+
     @Option(names = "--metrics-file", paramLabel = "FILE",
         description = "Also write the result in the Prometheus text format.")
     private Path metricsFile;
@@ -88,6 +102,10 @@ public final class VerifyCommand extends InstanceCommand
         }
         add(options, "--from-event", firstEventSeq);
         add(options, "--to-event", lastEventSeq);
+        add(options, "--keep-checkpoints", keptCheckpoints);
+        add(options, "--surplus", surplusRows);
+        options.addAll(isOnlySurplus ? List.of("--only-surplus") : List.of());
+        options.addAll(scansEachRange ? List.of("--scan") : List.of());
         add(options, "--metrics-file", null == metricsFile ? null : metricsFile.toAbsolutePath());
         return checkpoints.before(options.toArray(String[]::new));
     }
