@@ -151,7 +151,7 @@ class ConfigurationTest
 
     @ParameterizedTest
     @CsvSource({"V0_7, true", "V0_8, false"})
-    void shouldCompileEarlyOnlyAfterTheLongWarmUp(
+    void shouldCompileEarlyOnlyWithTheNewDefaults(
         final Defaults release, final boolean isLater, @TempDir final Path directory)
     {
         final Instance saved = new Instance(directory);
