@@ -110,10 +110,15 @@ public final class BackupSession implements ClusterBackupEventsListener, AutoClo
     {
         if (hasLog)
         {
-            final long limit = snapshotLimit;
-            snapshotsToRetrieve.removeIf(
-                (snapshot) -> snapshot.logPosition() <= snapshotPosition || snapshot.logPosition() > limit);
+            limitSnapshots(snapshotsToRetrieve, snapshotPosition, snapshotLimit);
         }
+    }
+
+    /** Has the agent retrieve only the snapshots after one log position, and up to another. */
+    public static void limitSnapshots(
+        final List<RecordingLog.Snapshot> snapshotsToRetrieve, final long after, final long limit)
+    {
+        snapshotsToRetrieve.removeIf((snapshot) -> snapshot.logPosition() <= after || snapshot.logPosition() > limit);
     }
 
     @Override

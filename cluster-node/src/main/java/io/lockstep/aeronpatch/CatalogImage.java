@@ -8,6 +8,7 @@ import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.archive.codecs.RecordingState;
+import io.lockstep.core.types.Invariants;
 import io.lockstep.util.Digests;
 import org.agrona.BitUtil;
 import org.agrona.SemanticVersion;
@@ -15,12 +16,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -73,6 +76,12 @@ public final class CatalogImage
         require(nextRecordingId > lastId && nextRecordingId <= lastId + MAX_SKIPPED_IDS,
             "ends with recording " + lastId + ", but its next id is " + nextRecordingId);
         bytes = Arrays.copyOf(content, offset);
+    }
+
+    /** Reads the catalog of an archive. */
+    public static CatalogImage read(final Path archiveDir) throws IOException
+    {
+        return new CatalogImage(archiveDir, Files.readAllBytes(archiveDir.resolve(FILE)));
     }
 
     private static boolean isUnused(final byte[] content, final int offset)
@@ -139,6 +148,12 @@ public final class CatalogImage
         return entries.values().stream().filter((entry) -> !entry.isDeleted).map(Entry::recording).toList();
     }
 
+    /** The recording of the events that the service extends; null if there is none. */
+    public StoredRecording newestEvents()
+    {
+        return recordings().stream().filter(StoredRecording::isEvents).reduce((older, newer) -> newer).orElse(null);
+    }
+
     /** Returns null for a recording that is unknown or deleted. */
     public StoredRecording find(final long recordingId)
     {
@@ -161,22 +176,74 @@ public final class CatalogImage
             final Entry before = each.getValue();
             final Entry now = entries.get(each.getKey());
             require(null != now && (now.isDeleted || !before.isDeleted) &&
-                now.recording.startPosition() >= before.recording.startPosition(),
+                (now.recording.startPosition() >= before.recording.startPosition() || isExtended(now.recording)),
                 "has lost the state of recording " + each.getKey());
         }
+    }
+
+    /** Older events may be attached to a recording. A catalog that has lost a purge names a file that is gone. */
+    private boolean isExtended(final StoredRecording recording)
+    {
+        return recording.isEvents() &&
+            Files.exists(archiveDir.resolve(recording.segmentName(recording.startPosition())));
+    }
+
+    /**
+     * Moves a recording's start to a frame in another segment file, earlier or later. It neither checks nor deletes a
+     * file. The archive must be stopped.
+     *
+     * @param position in the first term of a segment, because the start defines where the segments begin.
+     */
+    public void storeStartPosition(final long recordingId, final long position) throws IOException
+    {
+        final Entry entry = entries.get(recordingId);
+        final SegmentFiles files = entry.recording.files();
+        final long offset = Math.floorMod(position - files.beginOfFile(files.startPosition()), files.fileLength());
+        Invariants.require(position >= 0 && offset < files.termLength(), "the start is in a segment's first term");
+        storeDescriptor(entry, (descriptor) -> descriptor.startPosition(position));
+    }
+
+    /**
+     * Extends a recording backwards over the adjacent segment files that are present, as Aeron's
+     * {@code attachSegments} does. It reads only their first frames. The archive must be stopped.
+     *
+     * @return the recording's start position.
+     */
+    public long attachSegments(final long recordingId) throws IOException
+    {
+        final StoredRecording recording = find(recordingId);
+        final SegmentFiles files = recording.files();
+        long start = recording.startPosition();
+        long base = files.beginOfFile(start);
+        while (start == base && Files.exists(files.file(base - files.fileLength())))
+        {
+            base -= files.fileLength();
+            final long termEnd = base + files.termLength();
+            start = new FrameScanner(recording.startingAt(base)).nextIntact(base, termEnd);
+            require(start < termEnd && Files.size(files.file(base)) == files.fileLength(),
+                "cannot attach " + files.file(base) + ", which is damaged");
+        }
+        storeStartPosition(recordingId, start);
+        return start;
     }
 
     /** Writes a recording's stop position into the file. The archive must be stopped. */
     public void storeStopPosition(final long recordingId, final long position, final long timeMs) throws IOException
     {
-        final Entry entry = entries.get(recordingId);
+        storeDescriptor(
+            entries.get(recordingId), (descriptor) -> descriptor.stopPosition(position).stopTimestamp(timeMs));
+    }
+
+    private void storeDescriptor(final Entry entry, final Consumer<RecordingDescriptorEncoder> change)
+        throws IOException
+    {
         final int body = entry.offset + ENTRY_HEADER_LENGTH;
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-        new RecordingDescriptorEncoder().wrap(buffer, body).stopPosition(position).stopTimestamp(timeMs);
+        change.accept(new RecordingDescriptorEncoder().wrap(buffer, body));
         new RecordingDescriptorHeaderEncoder().wrap(buffer, entry.offset)
             .checksum(checksum(new UnsafeBuffer(Arrays.copyOfRange(bytes, body, entry.offset + entry.length))));
         store(entry.offset, entry.length);
-        entries.put(recordingId, new Entry(entry.offset, entry.length, false, entry.recording.stoppedAt(position)));
+        entries.put(entry.recording.id(), entryAt(buffer, entry.offset));
     }
 
     /** Keeps the archive from reusing the ids below this one. The archive must be stopped. */

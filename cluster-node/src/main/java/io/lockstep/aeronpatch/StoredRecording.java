@@ -54,8 +54,11 @@ public record StoredRecording(SegmentFiles files, long stopPosition, int streamI
         return isEvents() ? "events" : "snapshot";
     }
 
-    StoredRecording stoppedAt(final long position)
+    /** The recording as it would be with another start, which must be in the first term of one of its segments. */
+    public StoredRecording startingAt(final long position)
     {
-        return new StoredRecording(files, position, streamId, initialTermId, mtuLength);
+        return new StoredRecording(
+            new SegmentFiles(files.archiveDir(), id(), position, files.fileLength(), files.termLength()),
+            stopPosition, streamId, initialTermId, mtuLength);
     }
 }

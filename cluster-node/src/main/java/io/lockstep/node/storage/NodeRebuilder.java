@@ -8,6 +8,7 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.aeronpatch.BackupSession;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.status.NodeStatus;
@@ -127,10 +128,28 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     /** As {@link #copy(StorageContext)}, with the longest time without progress. */
     public static void copy(final StorageContext storage, final Duration stallTimeout)
     {
+        copy(storage, stallTimeout, () -> 0);
+    }
+
+    /**
+     * As {@link #copy(StorageContext)}, without the older events.
+     *
+     * @param firstEventPosition is asked once the snapshot is copied. The events begin with the source's segment that
+     * has this position, or with its first or last one. A node can start from the copy only if they reach back to the
+     * snapshot's position.
+     */
+    public static void copyFrom(final StorageContext storage, final LongSupplier firstEventPosition)
+    {
+        copy(storage, STALL_TIMEOUT, firstEventPosition);
+    }
+
+    private static void copy(
+        final StorageContext storage, final Duration stallTimeout, final LongSupplier firstEventPosition)
+    {
         final File mark = storage.dataDir().resolve(MARK).toFile();
         IoUtil.createEmptyFile(mark, 1);
         DurableFiles.sync(storage.dataDir());
-        new NodeRebuilder(storage, stallTimeout).run();
+        new NodeRebuilder(storage, stallTimeout).run(firstEventPosition);
         RestoreGuard.adopt(storage);
         // After a power cut, the mark must exist if and only if the copy is incomplete. The lock file is left out,
         // because closing any descriptor of it would release the lock.
@@ -140,7 +159,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         DurableFiles.sync(storage.dataDir());
     }
 
-    private void run()
+    private void run(final LongSupplier firstEventPosition)
     {
         // The backup retries after an error, so the error is not the node's.
         final ClusterBackup.Context context = storage.clusterBackup(this).errorHandler(this::onFailure);
@@ -150,7 +169,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
             await("copying the snapshot", () -> recordedPosition(context.aeron().countersReader()),
                 Long.MAX_VALUE, () -> Long.MAX_VALUE != snapshotPosition);
             awaitLog(snapshotPosition);
-            copyEvents(source.get().archiveEndpoint());
+            copyEvents(source.get().archiveEndpoint(), firstEventPosition.getAsLong());
             // The log must reach at least as far as the events, or it would appear to have lost commands.
             awaitLog(logPosition(storage.peerStatuses()));
         }
@@ -202,18 +221,28 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     }
 
     /** Copies the events recorded so far. Log replay regenerates later ones. */
-    private void copyEvents(final String archiveEndpoint)
+    private void copyEvents(final String archiveEndpoint, final long firstPosition)
     {
         try (AeronArchive from = storage.connectArchive(archiveEndpoint);
             AeronArchive to = storage.connectArchive())
         {
-            final long recordingId = EventRecordings.newestId(from);
-            final long position = from.getMaxRecordedPosition(recordingId);
+            final RecordedRange range = RecordedRange.list(from).stream().reduce((older, newer) -> newer)
+                .orElseThrow(() -> new IllegalStateException("the node at " + archiveEndpoint + " has no events"));
+            final long position = range.endPosition();
+            final long start =
+                range.segmentBase(Math.max(range.startPosition(), Math.min(firstPosition, position - 1)));
+            final long copyId = start <= range.startPosition() ? Aeron.NULL_VALUE :
+                EventRecordings.beginCopy(from, range.recordingId(), start, to, storage.replicationChannel());
+            if (Aeron.NULL_VALUE != copyId && to.getStopPosition(copyId) >= position)
+            {
+                return;
+            }
             to.replicate(
-                recordingId,
+                range.recordingId(),
                 from.context().controlRequestStreamId(),
                 from.context().controlRequestChannel(),
-                new ReplicationParams().stopPosition(position).replicationChannel(storage.replicationChannel()));
+                new ReplicationParams().dstRecordingId(copyId).stopPosition(position)
+                    .replicationChannel(storage.replicationChannel()));
             final LongSupplier copiedPosition = () ->
             {
                 final long copied = EventRecordings.newestId(to);
@@ -256,6 +285,11 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         final List<RecordingLog.Snapshot> snapshotsToRetrieve)
     {
         source.set(logSourceMember);
+        if (Long.MAX_VALUE != snapshotPosition)
+        {
+            // The agent repeats its query each hour. A later snapshot would lie beyond the copied events.
+            BackupSession.limitSnapshots(snapshotsToRetrieve, snapshotPosition, snapshotPosition);
+        }
     }
 
     @Override

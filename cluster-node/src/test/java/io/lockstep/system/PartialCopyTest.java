@@ -1,0 +1,176 @@
+package io.lockstep.system;
+
+import io.aeron.cluster.ClusterBackup;
+import io.aeron.cluster.ClusterBackupEventsListener;
+import io.aeron.cluster.RecordingLog;
+import io.lockstep.aeronpatch.CatalogImage;
+import io.lockstep.aeronpatch.FrameScanner;
+import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.aeronpatch.StoredRecording;
+import io.lockstep.node.DetachedArchive;
+import io.lockstep.node.NodeConfiguration;
+import io.lockstep.node.storage.NodeRebuilder;
+import io.lockstep.node.storage.StorageContext;
+import io.lockstep.restore.RecordedSegment;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestClient;
+import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestTrading;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A running node, whose events fill one segment and begin a second, is copied. */
+@Tag("system")
+@Timeout(180)
+class PartialCopyTest
+{
+    /** Each takes a hundred trades. */
+    private static final int ICEBERGS = 1_900;
+
+    private static TestCluster cluster;
+    private static TestClient client;
+    private static TestTrading trading;
+
+    @TempDir
+    private Path dir;
+
+    @BeforeAll
+    static void fill()
+    {
+        cluster = TestCluster.launch(1);
+        client = cluster.connect(TestPrincipals.GATEWAY);
+        trading = new TestTrading(client);
+        trading.setUp();
+        final TestTrading filler = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
+        for (int i = 0; i < ICEBERGS; i++)
+        {
+            filler.sendIceberg(1001, 5_000_000, 100_000, "s" + i);
+            filler.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "b" + i);
+        }
+        filler.limit(1001, Side.SELL, 5_000_000, 10_000, "last");
+        takeSnapshot();
+    }
+
+    @AfterAll
+    static void close()
+    {
+        CloseHelper.close(cluster);
+    }
+
+    @Test
+    void shouldCopyTheLastSegmentAndAttachOlderOnes() throws IOException
+    {
+        try (DetachedArchive archive = archive())
+        {
+            NodeRebuilder.copyFrom(archive.storage(), () -> Long.MAX_VALUE);
+        }
+        final StoredRecording source = events(cluster.dataDir(0));
+        final StoredRecording copy = events(dir);
+        final long length = source.files().fileLength();
+        assertEquals(length, copy.startPosition());
+        assertEquals(1, RecordedSegment.list(dir.resolve("archive"), EventStream.STREAM_ID).size());
+
+        final CatalogImage catalog = CatalogImage.read(dir.resolve("archive"));
+        assertEquals(length, catalog.attachSegments(copy.id()));
+        Files.copy(source.files().file(0), copy.files().file(0));
+        assertEquals(0, catalog.attachSegments(copy.id()));
+        assertEquals(copy.stopPosition(),
+            new FrameScanner(events(dir)).scan(0, copy.stopPosition(), FrameScanner.FrameHandler.NONE));
+    }
+
+    @Test
+    void shouldIgnoreASnapshotThatIsTakenDuringTheCopy()
+    {
+        final AtomicInteger updates = new AtomicInteger();
+        final long[] first = new long[1];
+        try (DetachedArchive archive = archive())
+        {
+            NodeRebuilder.copyFrom(queryingOften(archive.storage(), updates), () ->
+            {
+                first[0] = snapshotPosition(dir);
+                takeSnapshot();
+                final int before = updates.get();
+                Await.until("the agent has repeated its query", () -> updates.get() > before + 1);
+                return Long.MAX_VALUE;
+            });
+        }
+        assertTrue(snapshotPosition(cluster.dataDir(0)) > first[0]);
+        assertEquals(first[0], snapshotPosition(dir));
+    }
+
+    /** Turns the agent's hour into a moment, and counts the answers to its queries. */
+    private static StorageContext queryingOften(final StorageContext storage, final AtomicInteger updates)
+    {
+        return proxy(StorageContext.class, (self, method, args) ->
+        {
+            final Object result = method.invoke(storage, args);
+            if (result instanceof ClusterBackup.Context context)
+            {
+                final ClusterBackupEventsListener listener = context.eventsListener();
+                context.clusterBackupIntervalNs(TimeUnit.MILLISECONDS.toNanos(100))
+                    .eventsListener(proxy(ClusterBackupEventsListener.class, (it, event, values) ->
+                    {
+                        updates.addAndGet("onBackupResponse".equals(event.getName()) ? 1 : 0);
+                        return event.invoke(listener, values);
+                    }));
+            }
+            return result;
+        });
+    }
+
+    private static <T> T proxy(final Class<T> type, final InvocationHandler handler)
+    {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{ type }, handler));
+    }
+
+    private DetachedArchive archive()
+    {
+        final Properties properties = cluster.properties(0);
+        properties.setProperty("node.id", "1");
+        properties.setProperty("data.dir", dir.toString());
+        properties.merge("cluster.members", ",127.0.0.1:" + cluster.freePort(), (old, more) -> "" + old + more);
+        properties.merge("aeron.dir", "-copy", (old, more) -> "" + old + more);
+        return new DetachedArchive(NodeConfiguration.of(properties), Throwable::printStackTrace);
+    }
+
+    private static void takeSnapshot()
+    {
+        final long before = cluster.node(0).snapshotCount();
+        trading.balances(1001);
+        assertTrue(client.requestSnapshot());
+        Await.until("the snapshot", () -> cluster.node(0).snapshotCount() > before);
+    }
+
+    private static long snapshotPosition(final Path dataDir)
+    {
+        try (RecordingLog recordingLog = RecordingLogFile.open(dataDir.resolve("cluster").toFile()))
+        {
+            return recordingLog.getLatestSnapshot(0).logPosition;
+        }
+    }
+
+    private static StoredRecording events(final Path dataDir) throws IOException
+    {
+        return CatalogImage.read(dataDir.resolve("archive")).newestEvents();
+    }
+}
