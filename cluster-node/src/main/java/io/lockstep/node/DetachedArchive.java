@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.DriverConnector;
+import io.lockstep.net.MediaDrivers;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.StorageContext;
 import org.agrona.CloseHelper;
@@ -28,7 +29,7 @@ public final class DetachedArchive implements AutoCloseable
         contexts = new NodeContexts(member, Principals.read(member.principalsFile()), threads, errorHandler, () ->
         {
         });
-        mediaDriver = MediaDriver.launch(contexts.mediaDriver());
+        mediaDriver = MediaDriver.launch(MediaDrivers.withDistantWindow(contexts.mediaDriver()));
         try
         {
             archive = contexts.launchArchive(ArchiveRequestGuard.Policies.NONE);

@@ -20,6 +20,7 @@ import io.lockstep.idle.WakeupGroup;
 import io.lockstep.node.clock.ClockMonitor;
 import io.lockstep.node.clock.ClockSettings;
 import io.lockstep.node.clock.MajorityClock;
+import io.lockstep.node.integrity.HistoryFetcher;
 import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.AbortedSnapshotPurger;
@@ -48,6 +49,7 @@ import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -90,6 +92,7 @@ public final class ExchangeNode implements AutoCloseable
     private SnapshotProcessRunner backgroundSnapshot;
     private SnapshotScheduler snapshotSchedule;
     private DiskPurger diskPurge;
+    private HistoryFetcher historyFetcher;
     private EventArchiver eventArchiver;
     private FailureDetector failureDetector;
     private HostLossDetector hostLossDetector;
@@ -149,7 +152,9 @@ public final class ExchangeNode implements AutoCloseable
             archive = contexts.launchArchive(integrity.archivePolicies());
             eventDisk = contexts.eventDisk(archive);
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
-            rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts);
+            rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts, this::firstEventToCopy);
+            historyFetcher =
+                new HistoryFetcher(contexts, NodeStorage.peersOf(configuration), storage.status(), this::hasExpired);
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
             consensusModule = contexts.launchConsensusModule(status::featureLevel, clock);
@@ -173,6 +178,19 @@ public final class ExchangeNode implements AutoCloseable
             // A restart would meet the same conflict.
             throw null == integrity || null == integrity.conflict() ? ex : new SettingsException(integrity.conflict());
         }
+    }
+
+    private long firstEventToCopy()
+    {
+        return configuration.peers().defersHistory() ?
+            HistoryFetcher.snapshotEventPosition(configuration.dataDir()) : 0;
+    }
+
+    private boolean hasExpired(final long eventPosition, final long timeMs)
+    {
+        final Duration retention = configuration.upkeep().eventRetention();
+        return eventPosition <= status.unneededEventPosition() && clock.confirmedTime()
+            .filter((now) -> Duration.ofMillis(now.toEpochMilli() - timeMs).compareTo(retention) >= 0).isPresent();
     }
 
     /** The guards come first, because the first election starts with the service. */
@@ -293,6 +311,7 @@ public final class ExchangeNode implements AutoCloseable
             contexts.clusterDir(), contexts::connectArchive, divergenceMonitor::slowestLogPosition,
             null == archiveDir ? events : null, new AbortedSnapshotPurger(status, contexts::connectArchive));
         diskPurge.start();
+        historyFetcher.start();
     }
 
     private SnapshotScheduler newSnapshotSchedule(final LatestSnapshotTracker snapshots)
@@ -540,7 +559,7 @@ public final class ExchangeNode implements AutoCloseable
         }
         CloseHelper.quietCloseAll(
             failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge, eventArchiver,
-            snapshotSchedule, backgroundSnapshot, clockMonitor);
+            snapshotSchedule, backgroundSnapshot, historyFetcher, clockMonitor);
     }
 
     private static void linger(final long durationNs)

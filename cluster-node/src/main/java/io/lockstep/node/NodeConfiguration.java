@@ -112,6 +112,8 @@ public record NodeConfiguration(
     private static final Setting<Boolean> CREATES_CLUSTER = KEYS.add(ChangedDefault.CLUSTER_CREATION, Rule.flag(),
         "whether a node without data creates a cluster if no peer has a log. Otherwise that needs the file " +
         CreationMarker.FILE + " in data.dir, so nodes that have all lost their disks wait for a restore");
+    private static final Setting<Boolean> BACKGROUND_HISTORY = KEYS.add(ChangedDefault.BACKGROUND_HISTORY, Rule.flag(),
+        "whether a node without data joins with a snapshot and what follows it, and fetches older events afterwards");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
         "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
         "have elected a leader");
@@ -131,10 +133,12 @@ public record NodeConfiguration(
      * @param required the number of peers that must be running before this node's process joins, see
      *     {@link ElectionJoinGate}.
      * @param createsCluster whether an empty node may take part in creating a cluster, see {@link DataGate}.
+     * @param defersHistory whether an empty node joins before it has the events that precede its snapshot.
      * @param leaderTimeout the leader heartbeat timeout, after which an election starts.
      * @param hostTimeout the timeout for a leader whose host does not answer, see {@link HostLossDetector}.
      */
-    public record Peers(int required, boolean createsCluster, Duration leaderTimeout, Duration hostTimeout)
+    public record Peers(
+        int required, boolean createsCluster, boolean defersHistory, Duration leaderTimeout, Duration hostTimeout)
     {
         private static Peers of(final int required, final SettingValues values)
         {
@@ -148,7 +152,7 @@ public record NodeConfiguration(
                     "must be at most " + LEADER_TIMEOUT.name() + ", " + leaderTimeoutMs + ", not " + hostTimeoutMs);
             }
             return new Peers(
-                required, values.get(CREATES_CLUSTER), Duration.ofMillis(leaderTimeoutMs),
+                required, values.get(CREATES_CLUSTER), values.get(BACKGROUND_HISTORY), Duration.ofMillis(leaderTimeoutMs),
                 Duration.ofMillis(hostTimeoutMs));
         }
 

@@ -10,6 +10,7 @@ import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.net.StatusServer;
 import io.lockstep.node.storage.EventArchiveStatus;
+import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.HistoryProbe;
 import io.lockstep.node.storage.LatestSnapshotTracker;
 import io.lockstep.node.storage.RestoreGuard;
@@ -72,6 +73,7 @@ final class NodeStatusPages implements AutoCloseable
             .page("/terms", TEXT, () -> PeerHttpClient.text(UncommittedLogTruncator.terms(clusterDir)))
             .page(ElectionJoinGate.PAGE, TEXT, () -> standing() + "\n")
             .page(RestoreGuard.PAGE, TEXT, () -> RestoreGuard.page(dataDir))
+            .page(HistoryMarker.PAGE, TEXT, new HistoryMarker(dataDir)::page)
             .handle("/chain", this::onChain)
             .handle(HistoryProbe.PAGE, this::onProbe)
             .handle(ChainQuorum.PAGE, this::onCheckpoints)
@@ -227,6 +229,7 @@ final class NodeStatusPages implements AutoCloseable
             ",\"snapshotAgeSeconds\":" + (isClosed ? LatestSnapshotTracker.NONE : snapshots.ageSeconds()) +
             ",\"restoreId\":" + RestoreGuard.statusValue(dataDir) +
             ",\"catchingUp\":" + integrity.isCatchingUp() +
+            ",\"missingHistoryBytes\":" + integrity.status().missingHistoryBytes() +
             ",\"repairs\":" + integrity.status().repairCount() +
             ",\"damagedRanges\":" + integrity.status().damageCount() +
             ",\"droppedReplies\":" + status.droppedReplyCount() +

@@ -9,6 +9,8 @@ import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration;
+import io.lockstep.node.PeerHttpClient;
+import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.RecordedSegment;
@@ -18,6 +20,7 @@ import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestStandby;
 import io.lockstep.testing.TestTrading;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -32,24 +35,29 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A running node, whose events fill one segment and begin a second, is copied. */
+/** A running cluster, whose events fill one segment and begin a second, is copied. */
 @Tag("system")
+@Tag("slow")
 @Timeout(180)
 class PartialCopyTest
 {
+    private static final int NODES = 3;
     /** Each takes a hundred trades. */
     private static final int ICEBERGS = 1_900;
 
     private static TestCluster cluster;
     private static TestClient client;
-    private static TestTrading trading;
+    private static long filledMs;
 
     @TempDir
     private Path dir;
@@ -57,10 +65,13 @@ class PartialCopyTest
     @BeforeAll
     static void fill()
     {
-        cluster = TestCluster.launch(1);
+        cluster = TestCluster.prepare(NODES);
+        cluster.configure(Map.of("history.in.background", "true"));
+        cluster.leaderTimeout(Duration.ofSeconds(5));
+        IntStream.range(0, NODES).forEach(cluster::start);
+        cluster.awaitReady();
         client = cluster.connect(TestPrincipals.GATEWAY);
-        trading = new TestTrading(client);
-        trading.setUp();
+        new TestTrading(client).setUp();
         final TestTrading filler = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
         for (int i = 0; i < ICEBERGS; i++)
         {
@@ -68,6 +79,7 @@ class PartialCopyTest
             filler.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "b" + i);
         }
         filler.limit(1001, Side.SELL, 5_000_000, 10_000, "last");
+        filledMs = System.currentTimeMillis();
         takeSnapshot();
     }
 
@@ -118,6 +130,67 @@ class PartialCopyTest
         assertEquals(first[0], snapshotPosition(dir));
     }
 
+    @Test
+    void shouldJoinBeforeTheOlderEventsAndFetchThemAfterARestart() throws IOException
+    {
+        final int leader = cluster.awaitReady();
+        final int replaced = (leader + 1) % NODES;
+        final Path dataDir = cluster.dataDir(replaced);
+        cluster.stop(replaced);
+        cluster.wipe(replaced);
+        // A file in the place of its folder stops the fetch.
+        Files.createFile(Files.createDirectories(dataDir).resolve("history.part"));
+        cluster.start(replaced);
+        cluster.awaitReady();
+        final long length = events(dataDir).files().fileLength();
+        final NodeConfiguration.Member member = cluster.node(replaced).configuration().self();
+        assertEquals(length, events(dataDir).startPosition());
+        assertTrue(PeerHttpClient.status(member).lacksHistory());
+        assertTrue(PeerHttpClient.get(member, "/metrics").contains("lockstep_history_missing_bytes " + length));
+
+        cluster.stop(replaced);
+        Files.delete(dataDir.resolve("history.part"));
+        cluster.start(replaced);
+        cluster.awaitReady();
+        Await.until("the older events", () -> 0 == cluster.node(replaced).integrity().missingHistoryBytes());
+        assertEquals(0, cluster.firstEventPosition(replaced));
+        assertHasFirstSegmentOf(leader, dataDir);
+        assertTrue(Files.getLastModifiedTime(events(dataDir).files().file(0)).toMillis() <= filledMs, "its age");
+
+        cluster.stop(replaced);
+        cluster.start(replaced);
+        cluster.awaitReady();
+        assertEquals(0, cluster.firstEventPosition(replaced));
+        assertEquals(0, cluster.node(replaced).integrity().repairCount());
+    }
+
+    @Test
+    void shouldFollowBeforeTheStandbyHasTheOlderEvents() throws IOException
+    {
+        final Properties properties = TestStandby.properties(cluster);
+        properties.setProperty("seed.history.in.background", "true");
+        properties.setProperty("fence.payouts", "false");
+        properties.setProperty("data.dir", dir.toString());
+        Files.createFile(Files.createDirectories(dir.resolve("seed")).resolve("history.part"));
+        final Path replica = dir.resolve("replica");
+        try (TestStandby standby = new TestStandby(cluster, properties))
+        {
+            standby.awaitLog();
+            assertEquals(events(replica).files().fileLength(), events(replica).startPosition());
+
+            Files.delete(replica.resolve("history.part"));
+            Await.until("the older events", () -> new HistoryMarker(replica).read().isEmpty());
+            assertHasFirstSegmentOf(0, replica);
+        }
+    }
+
+    private static void assertHasFirstSegmentOf(final int nodeId, final Path dataDir) throws IOException
+    {
+        assertEquals(0, events(dataDir).startPosition());
+        assertEquals(
+            -1, Files.mismatch(events(cluster.dataDir(nodeId)).files().file(0), events(dataDir).files().file(0)));
+    }
+
     /** Turns the agent's hour into a moment, and counts the answers to its queries. */
     private static StorageContext queryingOften(final StorageContext storage, final AtomicInteger updates)
     {
@@ -146,7 +219,7 @@ class PartialCopyTest
     private DetachedArchive archive()
     {
         final Properties properties = cluster.properties(0);
-        properties.setProperty("node.id", "1");
+        properties.setProperty("node.id", "" + NODES);
         properties.setProperty("data.dir", dir.toString());
         properties.merge("cluster.members", ",127.0.0.1:" + cluster.freePort(), (old, more) -> "" + old + more);
         properties.merge("aeron.dir", "-copy", (old, more) -> "" + old + more);
@@ -155,10 +228,10 @@ class PartialCopyTest
 
     private static void takeSnapshot()
     {
-        final long before = cluster.node(0).snapshotCount();
-        trading.balances(1001);
-        assertTrue(client.requestSnapshot());
-        Await.until("the snapshot", () -> cluster.node(0).snapshotCount() > before);
+        final long before = cluster.node(cluster.awaitReady()).status().logPosition();
+        Await.until("a snapshot is accepted", client::requestSnapshot);
+        Await.until("each node has the snapshot", () -> cluster.node(0).configuration().members().stream()
+            .allMatch((node) -> PeerHttpClient.status(node).snapshotLogPosition() >= before));
     }
 
     private static long snapshotPosition(final Path dataDir)

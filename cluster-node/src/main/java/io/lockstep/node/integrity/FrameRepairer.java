@@ -137,6 +137,12 @@ final class FrameRepairer
 
     private List<FrameSource> sources()
     {
+        return withExtra(dataDir, sources);
+    }
+
+    /** Appends the folder to which the directory's {@link #EXTRA_SOURCE} leads, if there is one. */
+    static List<FrameSource> withExtra(final Path dataDir, final List<FrameSource> sources)
+    {
         final Path extra = dataDir.resolve(EXTRA_SOURCE);
         if (!Files.isDirectory(extra))
         {

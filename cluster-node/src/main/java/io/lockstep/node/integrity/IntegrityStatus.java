@@ -28,12 +28,15 @@ public final class IntegrityStatus
         LIST.counter("lockstep_storage_scrubbed_bytes_total", "Stored bytes that the scrub has verified.");
     private static final Metric PASSES =
         LIST.counter("lockstep_storage_scrub_passes_total", "Completed passes of the scrub over all events.");
+    private static final Metric MISSING_HISTORY = LIST.gauge(
+        "lockstep_history_missing_bytes", "Older events that this process has yet to fetch in the background.");
 
     private final Map<String, String> damageByFile = new ConcurrentHashMap<>();
     private final AtomicLong repairCount = new AtomicLong();
     private final AtomicLong scrubbedBytes = new AtomicLong();
     private final AtomicLong passCount = new AtomicLong();
     private volatile long repairedNs;
+    private volatile long missingHistoryBytes;
 
     public static List<Metric> metrics()
     {
@@ -77,6 +80,16 @@ public final class IntegrityStatus
         passCount.incrementAndGet();
     }
 
+    void onMissingHistory(final long bytes)
+    {
+        missingHistoryBytes = bytes;
+    }
+
+    public long missingHistoryBytes()
+    {
+        return missingHistoryBytes;
+    }
+
     public long repairCount()
     {
         return repairCount.get();
@@ -94,7 +107,7 @@ public final class IntegrityStatus
 
     public Scrape addTo(final Scrape scrape)
     {
-        scrape.add(REPAIRS, repairCount());
+        scrape.add(REPAIRS, repairCount()).add(MISSING_HISTORY, missingHistoryBytes);
         if (repairCount() > 0)
         {
             scrape.add(REPAIR_AGE, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - repairedNs));

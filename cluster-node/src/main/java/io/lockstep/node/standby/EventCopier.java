@@ -9,12 +9,16 @@ import io.aeron.exceptions.AeronException;
 import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration.Member;
+import io.lockstep.node.integrity.HistoryFetcher;
 import io.lockstep.node.storage.EventRecordings;
+import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.sbe.EventStream;
 import io.lockstep.util.Recording;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,6 +38,7 @@ final class EventCopier
 
     private final DetachedArchive host;
     private final AeronArchive local;
+    private final boolean defersHistory;
     private long recordingId;
     private long replicationId = Aeron.NULL_VALUE;
     private long replicationEnd;
@@ -54,8 +59,10 @@ final class EventCopier
     {
     }
 
-    EventCopier(final DetachedArchive host, final AeronArchive local)
+    /** @param defersHistory whether a new recording begins with the segment of the local snapshot. */
+    EventCopier(final DetachedArchive host, final AeronArchive local, final boolean defersHistory)
     {
+        this.defersHistory = defersHistory;
         this.host = host;
         this.local = local;
         recordingId = EventRecordings.newestId(local);
@@ -132,6 +139,10 @@ final class EventCopier
         {
             return Result.DONE;
         }
+        if (Aeron.NULL_VALUE == position && leaveHistoryOut(source.node, source.recording, target))
+        {
+            return Result.COPYING;
+        }
         replicationEnd = source.recording.isActive() ? target : Math.min(target, source.recording.stopPosition());
         lastPosition = position;
         progressNs = System.nanoTime();
@@ -143,6 +154,37 @@ final class EventCopier
             new ReplicationParams().dstRecordingId(recordingId).stopPosition(replicationEnd)
                 .replicationChannel(host.storage().replicationChannel()));
         return Result.COPYING;
+    }
+
+    /** Marks the events that are left to the background. Returns whether it has begun the recording. */
+    private boolean leaveHistoryOut(final Member node, final Recording source, final long target)
+    {
+        final Path dataDir = host.storage().dataDir();
+        final long wanted = firstPositionOfNodes();
+        final long first = defersHistory && Long.MAX_VALUE != wanted ?
+            Math.min(target - 1, HistoryFetcher.snapshotEventPosition(dataDir)) : 0;
+        final long start = AeronArchive.segmentFileBasePosition(source.startPosition(),
+            Math.max(source.startPosition(), first), EventStream.TERM_LENGTH, source.segmentLength());
+        if (Math.max(start, source.startPosition()) > wanted)
+        {
+            new HistoryMarker(dataDir).write(wanted);
+        }
+        if (start > source.startPosition())
+        {
+            try (AeronArchive remote = host.connect(node, CONNECT_TIMEOUT_NS))
+            {
+                recordingId =
+                    EventRecordings.beginCopy(remote, source.id(), start, local, host.storage().replicationChannel());
+            }
+        }
+        return Aeron.NULL_VALUE != recordingId;
+    }
+
+    /** Includes the events that a node has yet to fetch. Nodes of release 0.7.0 do not answer, and serve no frames. */
+    private long firstPositionOfNodes()
+    {
+        return HistoryMarker.positions(host.storage().askPeers(HistoryMarker.PAGE)).stream().min(Long::compare)
+            .orElse(Long.MAX_VALUE);
     }
 
     /** A node that was rebuilt may lack events that the others still have. */
@@ -169,8 +211,8 @@ final class EventCopier
     /** Deletes the segments that all of these nodes have deleted. */
     void purge(final List<Member> nodes)
     {
-        final long kept = nodes.stream().flatMap(this::recordings)
-            .mapToLong((source) -> source.recording.startPosition()).min().orElse(0);
+        final long kept = Math.min(firstPositionOfNodes(), nodes.stream().flatMap(this::recordings)
+            .mapToLong((source) -> source.recording.startPosition()).min().orElse(0));
         if (kept < position())
         {
             final SegmentFiles files = SegmentFiles.of(

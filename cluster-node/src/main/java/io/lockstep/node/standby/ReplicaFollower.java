@@ -7,7 +7,9 @@ import io.lockstep.aeronpatch.RecordingLogRebuilder;
 import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.NodeConfiguration.Member;
+import io.lockstep.node.NodeStorage;
 import io.lockstep.node.PeerHttpClient;
+import io.lockstep.node.integrity.HistoryFetcher;
 import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.storage.HistoryProbe;
 import io.lockstep.node.storage.LogPurger;
@@ -50,6 +52,7 @@ final class ReplicaFollower implements AutoCloseable
     private LogCopier log;
     private EventCopier events;
     private LogPurger purger;
+    private HistoryFetcher fetcher;
     private HistoryGuard history;
     /** The report up to which events are to be copied; null between copies. */
     private NodeReport eventTarget;
@@ -80,7 +83,9 @@ final class ReplicaFollower implements AutoCloseable
             host = new DetachedArchive(member, (ex) -> LOG.warn("{}", ex.toString()));
             local = host.storage().connectArchive();
             log = new LogCopier(nodes, host, local);
-            events = new EventCopier(host, local);
+            events = new EventCopier(host, local,
+                // A copy with all events must not be replaced by one that lacks some.
+                configuration.defersHistory() && !new StandbyFolder(configuration.dataDir()).hasReplica());
             purger = new LogPurger(host.storage().clusterDir(), host.storage()::connectArchive);
             history = new HistoryGuard(folder, new LogLossDetector(log.position(), openedNs), (nodeId) ->
                 HistoryProbe.compare(folder, log.position(), events.position(),
@@ -89,6 +94,8 @@ final class ReplicaFollower implements AutoCloseable
             if (!isSeed)
             {
                 verifier.start();
+                fetcher = new HistoryFetcher(host.storage(), NodeStorage.peersOf(member), status, (at, ms) -> false);
+                fetcher.start();
             }
         }
         catch (final IOException | RuntimeException ex)
@@ -211,6 +218,7 @@ final class ReplicaFollower implements AutoCloseable
     /** Stops copying, and makes the folder a node's data directory. Returns the end of its log. */
     long seal() throws IOException
     {
+        CloseHelper.quietClose(fetcher);
         log.close();
         events.stop();
         final long deadlineNs = System.nanoTime() + STOP_TIMEOUT_NS;
@@ -229,6 +237,6 @@ final class ReplicaFollower implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(verifier, log, local, host);
+        CloseHelper.quietCloseAll(fetcher, verifier, log, local, host);
     }
 }

@@ -7,6 +7,7 @@ import io.lockstep.net.StatusServer;
 import io.lockstep.node.integrity.IntegrityStatus;
 import io.lockstep.node.standby.HistoryGuard.Verdict;
 import io.lockstep.node.storage.DataDirLock;
+import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.util.Threads;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
@@ -76,7 +77,7 @@ public final class Standby implements AutoCloseable
             final StandbyMetrics metrics = new StandbyMetrics(configuration);
             statusServer = new StatusServer(
                 configuration.httpHost(), configuration.httpPort(), TEXT, () -> status().notReadyReason())
-                .page("/status", StatusServer.JSON, () -> status().json())
+                .page("/status", StatusServer.JSON, () -> status().json(integrity.missingHistoryBytes()))
                 .page("/metrics", Scrape.CONTENT_TYPE, () -> metrics.text(status(), site.latest().leader(), integrity))
                 .start();
         }
@@ -279,7 +280,9 @@ public final class Standby implements AutoCloseable
             lag.onCopied(follower.seal());
             closeFollower();
             folder.setSeedAside();
-            folder.markPromoted(handover + "; the copy ends at log position " + lag.position() + historyWarning());
+            folder.markPromoted(handover + "; the copy ends at log position " + lag.position() + historyWarning() +
+                (new HistoryMarker(folder.replica()).read().isEmpty() ? "" : ". WARNING: it lacks older events. " +
+                "Link a backup as repair-from in a new node's data.dir, and the nodes fetch them"));
         }
         enter(StandbyState.PROMOTED);
     }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param self its own host and base port.
  * @param fencePrincipal the principal that closes the old cluster.
  * @param fencesPayouts whether a new standby sets the payout fence.
+ * @param defersHistory whether a first copy is complete without the events that precede its snapshot.
  */
 public record StandbyConfiguration(
     List<Member> nodes,
@@ -40,6 +41,7 @@ public record StandbyConfiguration(
     Path principalsFile,
     String fencePrincipal,
     boolean fencesPayouts,
+    boolean defersHistory,
     String httpHost,
     int httpPort,
     UdpSettings udp)
@@ -71,6 +73,8 @@ public record StandbyConfiguration(
         "a principal with the role ADMIN, as which a promoted standby closes the old cluster");
     private static final Setting<Boolean> FENCE_PAYOUTS = KEYS.add(ChangedDefault.PAYOUT_FENCE, Rule.flag(),
         "whether a standby with an empty data.dir sets the payout fence once its copy is complete");
+    private static final Setting<Boolean> BACKGROUND_SEED = KEYS.add(ChangedDefault.BACKGROUND_SEED, Rule.flag(),
+        "whether a standby with an empty data.dir follows from a snapshot on, and fetches older events afterwards");
     private static final Setting<Path> AERON_DIR = KEYS.addOptional("aeron.dir", Rule.path(),
         "named after the base port", "directory of the standby's media driver, in shared memory");
     private static final Setting<String> HTTP_HOST = KEYS.addOptional(
@@ -106,6 +110,7 @@ public record StandbyConfiguration(
             values.get(PRINCIPALS_FILE).toAbsolutePath(),
             values.get(FENCE_PRINCIPAL),
             values.get(FENCE_PAYOUTS),
+            values.get(BACKGROUND_SEED),
             Objects.toString(values.get(HTTP_HOST), "127.0.0.1"),
             null == values.get(HTTP_PORT) ? port + HTTP_OFFSET : values.getInt(HTTP_PORT),
             UDP.of(values));

@@ -52,7 +52,7 @@ public record StandbyStatus(
         };
     }
 
-    String json()
+    String json(final long missingHistoryBytes)
     {
         return "{\"role\":\"" + state + '"' +
             ",\"ready\":" + (null == notReadyReason()) +
@@ -62,6 +62,7 @@ public record StandbyStatus(
             ",\"snapshotLogPosition\":" + snapshotPosition +
             ",\"lagBytes\":" + lagBytes +
             ",\"lagMs\":" + lagMs +
+            ",\"missingHistoryBytes\":" + missingHistoryBytes +
             ",\"nodes\":" + nodes +
             ",\"openNodes\":" + openNodes + "}\n";
     }

@@ -24,11 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Copies the latest snapshot, the log and the recorded events from another node into an empty data directory. Backups
@@ -50,6 +52,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     private volatile Throwable lastFailure;
     private volatile long snapshotPosition = Long.MAX_VALUE;
     private volatile long logPosition;
+    private long eventStart;
 
     private NodeRebuilder(final StorageContext storage, final Duration stallTimeout)
     {
@@ -85,9 +88,11 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
      * If the node has no data and a peer has a snapshot, copies the data and blocks until done. Without a snapshot no
      * log is purged, so the node gets all of it when it joins. The archive must be running.
      *
+     * @param firstEventPosition as for {@link #copyFrom}. A {@link HistoryMarker} asks for the events before it.
      * @return the reporter of the log replay that follows.
      */
-    public static RebuildReporter ifEmpty(final int nodeId, final StorageContext storage)
+    public static RebuildReporter ifEmpty(
+        final int nodeId, final StorageContext storage, final LongSupplier firstEventPosition)
     {
         if (RecordingLogFile.exists(storage.clusterDir()))
         {
@@ -98,7 +103,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         if (canCopy(statuses))
         {
             LOG.info("node {} has no data; copying it from another node", nodeId);
-            copy(storage);
+            copy(storage, STALL_TIMEOUT, firstEventPosition, true);
         }
         else if (endPosition > 0)
         {
@@ -128,7 +133,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     /** As {@link #copy(StorageContext)}, with the longest time without progress. */
     public static void copy(final StorageContext storage, final Duration stallTimeout)
     {
-        copy(storage, stallTimeout, () -> 0);
+        copy(storage, stallTimeout, () -> 0, false);
     }
 
     /**
@@ -140,16 +145,34 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
      */
     public static void copyFrom(final StorageContext storage, final LongSupplier firstEventPosition)
     {
-        copy(storage, STALL_TIMEOUT, firstEventPosition);
+        copy(storage, STALL_TIMEOUT, firstEventPosition, false);
     }
 
+    /** @param isNode whether the copy can fetch older events later. */
     private static void copy(
-        final StorageContext storage, final Duration stallTimeout, final LongSupplier firstEventPosition)
+        final StorageContext storage, final Duration stallTimeout, final LongSupplier firstEventPosition,
+        final boolean isNode)
     {
+        final List<NodeStatus> statuses = storage.peerStatuses();
+        final boolean isHistoryServed = statuses.stream().noneMatch(NodeStatus::lacksHistory) ||
+            statuses.stream().anyMatch(NodeRebuilder::servesHistory);
+        if (!isNode && !isHistoryServed)
+        {
+            throw new IllegalStateException(
+                "the running nodes are still fetching older events; wait until one has missingHistoryBytes 0");
+        }
+        // Peers of release 0.7.0 report no position, and serve no frames.
+        final Optional<Long> wanted =
+            HistoryMarker.positions(storage.askPeers(HistoryMarker.PAGE)).stream().min(Long::compare);
         final File mark = storage.dataDir().resolve(MARK).toFile();
         IoUtil.createEmptyFile(mark, 1);
         DurableFiles.sync(storage.dataDir());
-        new NodeRebuilder(storage, stallTimeout).run(firstEventPosition);
+        final NodeRebuilder rebuilder = new NodeRebuilder(storage, stallTimeout);
+        rebuilder.run(isNode && wanted.isEmpty() ? () -> 0 : firstEventPosition, statuses);
+        if (isNode && wanted.isPresent() && rebuilder.eventStart > wanted.get())
+        {
+            new HistoryMarker(storage.dataDir()).write(wanted.get());
+        }
         RestoreGuard.adopt(storage);
         // After a power cut, the mark must exist if and only if the copy is incomplete. The lock file is left out,
         // because closing any descriptor of it would release the lock.
@@ -159,10 +182,27 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         DurableFiles.sync(storage.dataDir());
     }
 
-    private void run(final LongSupplier firstEventPosition)
+    private static boolean servesHistory(final NodeStatus node)
+    {
+        return node.raft().isJoined() && !node.lacksHistory();
+    }
+
+    /** Leaves out the peers that lack older events, if another one serves them. */
+    static String chooseSources(final String endpoints, final List<NodeStatus> statuses)
+    {
+        final String[] all = endpoints.split(",");
+        final boolean hasChoice = statuses.stream().anyMatch(NodeRebuilder::servesHistory);
+        final List<String> chosen = IntStream.range(0, all.length)
+            .filter((i) -> !hasChoice || !statuses.get(i).lacksHistory()).mapToObj((i) -> all[i]).toList();
+        // After a redirect Aeron looks for another entry of the list, forever if there is only one.
+        return String.join(",", chosen) + (1 == chosen.size() ? "," + chosen.get(0) : "");
+    }
+
+    private void run(final LongSupplier firstEventPosition, final List<NodeStatus> statuses)
     {
         // The backup retries after an error, so the error is not the node's.
         final ClusterBackup.Context context = storage.clusterBackup(this).errorHandler(this::onFailure);
+        context.clusterConsensusEndpoints(chooseSources(context.clusterConsensusEndpoints(), statuses));
         final ClusterBackup backup = ClusterBackup.launch(context);
         try
         {
@@ -233,6 +273,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
                 range.segmentBase(Math.max(range.startPosition(), Math.min(firstPosition, position - 1)));
             final long copyId = start <= range.startPosition() ? Aeron.NULL_VALUE :
                 EventRecordings.beginCopy(from, range.recordingId(), start, to, storage.replicationChannel());
+            eventStart = Aeron.NULL_VALUE == copyId ? range.startPosition() : start;
             if (Aeron.NULL_VALUE != copyId && to.getStopPosition(copyId) >= position)
             {
                 return;

@@ -19,6 +19,8 @@ public final class MediaDrivers
 {
     private static final int WINDOWS_PER_RECEIVE_BUFFER = 4;
     private static final int WIDE_WINDOW_LENGTH = 1 << 20;
+    /** One window arrives per round trip, so this carries 84 MB/s over 50 ms. */
+    private static final int DISTANT_WINDOW_LENGTH = 4 << 20;
 
     private MediaDrivers()
     {
@@ -68,11 +70,22 @@ public final class MediaDrivers
      */
     public static MediaDriver.Context withWideWindow(final MediaDriver.Context context)
     {
+        return withWindow(context, WIDE_WINDOW_LENGTH);
+    }
+
+    /** Widens the window of a driver that copies from another site, as far as the kernel allows. */
+    public static MediaDriver.Context withDistantWindow(final MediaDriver.Context context)
+    {
+        return withWindow(context, DISTANT_WINDOW_LENGTH);
+    }
+
+    private static MediaDriver.Context withWindow(final MediaDriver.Context context, final int windowLength)
+    {
         if (null != System.getProperty(Configuration.INITIAL_WINDOW_LENGTH_PROP_NAME))
         {
             return context;
         }
-        final int bufferLength = receiveBufferLength(WIDE_WINDOW_LENGTH);
+        final int bufferLength = receiveBufferLength(windowLength);
         return context.socketRcvbufLength(bufferLength)
             .initialWindowLength(Math.max(context.initialWindowLength(), bufferLength / WINDOWS_PER_RECEIVE_BUFFER));
     }

@@ -63,6 +63,13 @@ public enum ChangedDefault
     OPERATIONS_KEY("operations.key", "", V0_7, "admin", "cashier",
         "the bridge holds the administrator's key",
         "Point the bridge's `operations.key.file` to `cashier.key`"),
+    BACKGROUND_HISTORY("history.in.background", "node", V0_8, "false", "true",
+        "a replaced node joins only after it has copied all events",
+        "A script that replaces nodes one by one must wait until `missingHistoryBytes` is 0. " +
+        "Release 0.7.0 rejects the key"),
+    BACKGROUND_SEED("seed.history.in.background", "standby", V0_8, "false", "true",
+        "a new standby can be promoted only after it has copied all events",
+        "A ready standby may still lack older events. Release 0.7.0 rejects the key"),
     CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
         "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback");

@@ -148,6 +148,12 @@ public record NodeStatus(Map<String, Object> fields)
         return fields.containsKey("catchingUp");
     }
 
+    /** Whether the node is still fetching older events. */
+    public boolean lacksHistory()
+    {
+        return number("missingHistoryBytes") > 0;
+    }
+
     public boolean hasPayoutFence()
     {
         return Boolean.TRUE.equals(fields.get("payoutFence"));

@@ -5,6 +5,8 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.SetAsideFolder;
 import io.lockstep.raft.Leadership;
 import io.lockstep.raft.RaftStatus;
+import io.lockstep.status.NodeStatus;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,6 +67,11 @@ public final class NodeResetter
         {
             throw new CommandFailure("this node may have the only good copy, because these are not ready: " +
                 status.notReady() + ". Repair them first. " + outcome);
+        }
+        if (status.entries().stream().allMatch((peer) -> new NodeStatus(peer.page()).lacksHistory()))
+        {
+            throw new CommandFailure("this node may have the only copy of older events, because the others are " +
+                "still fetching them; wait until one has missingHistoryBytes 0. " + outcome);
         }
         if (!Leadership.of(status.entries(), (peer) -> RaftStatus.of(peer.page()), peers.size() + 1).isConfirmed())
         {

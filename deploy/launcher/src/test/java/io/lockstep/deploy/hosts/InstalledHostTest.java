@@ -3,6 +3,10 @@ package io.lockstep.deploy.hosts;
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,12 +14,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -132,6 +134,17 @@ class InstalledHostTest
         assertTrue(Files.exists(host.at(LOG)));
     }
 
+    @Test
+    void shouldKeepTheOnlyCopyOfOlderEvents()
+    {
+        joinAsNode();
+
+        final String message =
+            assertThrows(CommandFailure.class, () -> resetter(fetching(1, 1)).reset("x")).getMessage();
+        assertTrue(message.contains("only copy of older events"), message);
+        assertTrue(resetter(fetching(1, 0), fetching(1, 0)).reset("x").isPresent());
+    }
+
     private void joinAsNode()
     {
         host.join(TestClusters.bundle(dir.resolve("exchange"), TestClusters.full(), "n0"));
@@ -159,6 +172,17 @@ class InstalledHostTest
         return new SystemStatus(List.of(
             new SystemStatus.Entry("node1", "n1", 0, 0, firstsReason, page("FOLLOWER", TERM_ID), true),
             new SystemStatus.Entry("node2", "n2", 0, 0, "", page(secondsRole, secondsTermId), true)));
+    }
+
+    private static SystemStatus fetching(final long firstsMissingBytes, final long secondsMissingBytes)
+    {
+        final Map<String, Object> first = new HashMap<>(page("FOLLOWER", TERM_ID));
+        final Map<String, Object> second = new HashMap<>(page("LEADER", TERM_ID));
+        first.put("missingHistoryBytes", firstsMissingBytes);
+        second.put("missingHistoryBytes", secondsMissingBytes);
+        return new SystemStatus(List.of(
+            new SystemStatus.Entry("node1", "n1", 0, 0, "", first, true),
+            new SystemStatus.Entry("node2", "n2", 0, 0, "", second, true)));
     }
 
     private static Map<String, Object> page(final String role, final long termId)

@@ -149,8 +149,8 @@ class UpCommandTest
         assertEquals("ready.while.lagging changes from true to false", said.get(1));
         assertEquals("kafka.compression changes from lz4 to gzip", said.get(2));
         assertTrue(said.get(3).startsWith("journal.max.bytes changes from 8589934592 to "), said.toString());
-        assertEquals("start.creates.cluster changes from false to true", said.get(4));
-        assertTrue(said.get(5).startsWith("execution.ids stays event, because"), said.toString());
+        assertTrue(said.contains("start.creates.cluster changes from false to true"), said.toString());
+        assertTrue(said.get(said.size() - 1).startsWith("execution.ids stays event, because"), said.toString());
     }
 
     @Test
