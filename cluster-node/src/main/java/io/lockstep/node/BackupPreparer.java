@@ -52,6 +52,9 @@ public final class BackupPreparer implements Runnable
     @Option(names = "--before", paramLabel = "POSITION", description = "Ends the log before this command.")
     private String point;
 
+    @Option(names = "--tail", description = "Leaves the events before the snapshot to the nodes' background fetch.")
+    private boolean isTail;
+
     private BackupPreparer()
     {
     }
@@ -65,7 +68,7 @@ public final class BackupPreparer implements Runnable
     @Override
     public void run()
     {
-        prepare(from, into, null == point ? null : LogPoint.parse(point), System.out::println);
+        prepare(from, into, null == point ? null : LogPoint.parse(point), isTail, System.out::println);
     }
 
     /** Prepares a backup with its whole log. */
@@ -86,6 +89,14 @@ public final class BackupPreparer implements Runnable
     public static RestoreManifest prepare(
         final Path backup, final Path target, final LogPoint before, final Consumer<String> progress)
     {
+        return prepare(backup, target, before, false, progress);
+    }
+
+    /** @param isTail whether to leave out the events before the snapshot. A cut of the log may need them. */
+    public static RestoreManifest prepare(
+        final Path backup, final Path target, final LogPoint before, final boolean isTail,
+        final Consumer<String> progress)
+    {
         final Path source = backup.toAbsolutePath().normalize();
         final Path work = DurableFiles.unfinished(target.toAbsolutePath().normalize());
         requireBackup(source);
@@ -95,7 +106,8 @@ public final class BackupPreparer implements Runnable
         }
         try
         {
-            final RestoreManifest manifest = attempt(source, work, before, false, progress);
+            final HistorySplit split = isTail && null == before ? HistorySplit.of(source) : HistorySplit.NONE;
+            final RestoreManifest manifest = attempt(source, work, before, split, false, progress);
             PreparedBackup.seal(work, manifest);
             DurableFiles.move(work, target);
             IoUtil.delete(target.resolve(WORK_MARK).toFile(), false);
@@ -109,13 +121,14 @@ public final class BackupPreparer implements Runnable
     }
 
     private static RestoreManifest attempt(
-        final Path source, final Path work, final LogPoint before, final boolean mustCancelAhead,
-        final Consumer<String> progress) throws InterruptedException
+        final Path source, final Path work, final LogPoint before, final HistorySplit split,
+        final boolean mustCancelAhead, final Consumer<String> progress) throws InterruptedException
     {
         clear(work);
         progress.accept("copying " + source);
-        NodeDataCopier.copy(source, work, progress);
+        NodeDataCopier.copy(source, work, split::isLeftOut, progress);
         final long damagePoint = BackupVerifier.verify(source, work, before, progress);
+        split.applyTo(work, progress);
         final LogCutter cutter =
             null == before || damagePoint == before.position() ? null : new LogCutter(work, before);
         final boolean isShortened = null != cutter && cutter.keepsPartOfEntry();
@@ -161,7 +174,7 @@ public final class BackupPreparer implements Runnable
             }
             progress.accept("WARNING: a timer or a session's end stops the node: " + ex.getCause() + ". Cancelling " +
                 "all orders with an expiry, a dead man's switch or cancel-on-disconnect. New ones may stop it again");
-            return attempt(source, work, before, true, progress);
+            return attempt(source, work, before, split, true, progress);
         }
         if (isShortened)
         {

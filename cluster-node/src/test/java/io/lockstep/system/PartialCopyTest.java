@@ -7,12 +7,15 @@ import io.lockstep.aeronpatch.CatalogImage;
 import io.lockstep.aeronpatch.FrameScanner;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.StoredRecording;
+import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.DetachedArchive;
+import io.lockstep.node.NodeBackup;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.PeerHttpClient;
 import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RecordedSegment;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.common.Side;
@@ -43,6 +46,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A running cluster, whose events fill one segment and begin a second, is copied. */
@@ -181,6 +185,32 @@ class PartialCopyTest
             Files.delete(replica.resolve("history.part"));
             Await.until("the older events", () -> new HistoryMarker(replica).read().isEmpty());
             assertHasFirstSegmentOf(0, replica);
+        }
+    }
+
+    @Test
+    void shouldRestoreTheTailAndFetchTheRestFromTheBackup() throws IOException
+    {
+        final Path backup = dir.resolve("backup");
+        final Path prepared = dir.resolve("prepared");
+        NodeBackup.run(cluster.node(0).configuration(), backup);
+        BackupPreparer.prepare(backup, prepared, null, true, System.out::println);
+        assertEquals(1, RecordedSegment.list(prepared.resolve("archive"), EventStream.STREAM_ID).size());
+
+        Files.move(backup, dir.resolve("elsewhere"));
+        try (TestCluster restored = TestCluster.prepare(1))
+        {
+            PreparedBackup.open(prepared).copyTo(restored.dataDir(0), System.out::println);
+            restored.start(0);
+            restored.awaitReady();
+            assertEquals(events(prepared).files().fileLength(), restored.node(0).integrity().missingHistoryBytes());
+            final String message = assertThrows(IllegalStateException.class,
+                () -> NodeBackup.run(restored.node(0).configuration(), dir.resolve("next"))).getMessage();
+            assertTrue(message.contains("still fetching older events"), message);
+
+            Files.move(dir.resolve("elsewhere"), backup);
+            Await.until("the older events", () -> 0 == restored.node(0).integrity().missingHistoryBytes());
+            assertHasFirstSegmentOf(0, restored.dataDir(0));
         }
     }
 

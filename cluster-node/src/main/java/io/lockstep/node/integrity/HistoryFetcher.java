@@ -6,6 +6,7 @@ import io.lockstep.aeronpatch.DamagedFileException;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.restore.RestoreManifest;
 import io.lockstep.util.StoppableLoop;
 import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -117,7 +119,7 @@ public final class HistoryFetcher extends StoppableLoop
         }
 
         status.onMissingHistory(start - wanted);
-        if (!downloader.download(events, Math.max(base, wanted), FrameRepairer.withExtra(storage.dataDir(), peers)))
+        if (!downloader.download(events, Math.max(base, wanted), sources()))
         {
             throw new IOException("no running node has those before position " + start + ". If a backup has them, " +
                 "run: ln -s FOLDER " + storage.dataDir().resolve(FrameRepairer.EXTRA_SOURCE) +
@@ -136,6 +138,17 @@ public final class HistoryFetcher extends StoppableLoop
                 marker.clear();
             }
         }
+    }
+
+    /** The folder that was restored has the events up to the restore, if this host can read it. */
+    private List<FrameSource> sources()
+    {
+        final List<FrameSource> sources = new ArrayList<>(FrameRepairer.withExtra(storage.dataDir(), peers));
+        RestoreManifest.read(storage.dataDir())
+            .filter((restore) -> !restore.backup().isEmpty() && Files.isDirectory(Path.of(restore.backup())))
+            .ifPresent((restore) -> sources.add(
+            new FolderFrameSource(Path.of(restore.backup()), (segment) -> {}, restore.lastCommonEventPosition())));
+        return sources;
     }
 
     /** Gives up the events that every peer has purged. A silent peer may still have them. */

@@ -36,6 +36,9 @@ public final class StandbyPromoter implements Callable<Integer>
     @Option(names = "--before", paramLabel = "POSITION", description = "With FOLDER: ends the log before this command.")
     private String point;
 
+    @Option(names = "--tail", description = "With FOLDER: leaves the events before the snapshot out.")
+    private boolean isTail;
+
     private StandbyPromoter()
     {
     }
@@ -57,7 +60,7 @@ public final class StandbyPromoter implements Callable<Integer>
         else
         {
             promoteInto(StandbyConfiguration.read(config), into, null == point ? null : LogPoint.parse(point),
-                System.out::println);
+                isTail, System.out::println);
         }
         return 0;
     }
@@ -70,6 +73,13 @@ public final class StandbyPromoter implements Callable<Integer>
      */
     public static void promoteInto(
         final StandbyConfiguration configuration, final Path target, final LogPoint before,
+        final Consumer<String> progress) throws IOException
+    {
+        promoteInto(configuration, target, before, false, progress);
+    }
+
+    private static void promoteInto(
+        final StandbyConfiguration configuration, final Path target, final LogPoint before, final boolean isTail,
         final Consumer<String> progress) throws IOException
     {
         final StandbyFolder folder = new StandbyFolder(configuration.dataDir());
@@ -86,7 +96,8 @@ public final class StandbyPromoter implements Callable<Integer>
         {
             throw new SettingsException(target + " must be new, and in a writable directory");
         }
-        folder.markSuccessor(BackupPreparer.prepare(promote(configuration, progress), target, before, progress).id());
+        folder.markSuccessor(
+            BackupPreparer.prepare(promote(configuration, progress), target, before, isTail, progress).id());
     }
 
     /**

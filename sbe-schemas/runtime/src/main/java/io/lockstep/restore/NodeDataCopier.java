@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +47,14 @@ public final class NodeDataCopier
     /** Copies the {@link #FOLDERS} of one directory into another, which must not have them yet. It does not fsync. */
     public static void copy(final Path from, final Path to, final Consumer<String> progress)
     {
-        final List<Path> paths = paths(from);
+        copy(from, to, (path) -> false, progress);
+    }
+
+    /** As {@link #copy(Path, Path, Consumer)}, without some files. */
+    public static void copy(
+        final Path from, final Path to, final Predicate<Path> isLeftOut, final Consumer<String> progress)
+    {
+        final List<Path> paths = paths(from).stream().filter(isLeftOut.negate()).toList();
         final NodeDataCopier copier =
             new NodeDataCopier(paths.stream().mapToLong((path) -> path.toFile().length()).sum(), progress);
         try

@@ -122,8 +122,14 @@ public final class RestoreCommand extends InstanceCommand
     /** Writes a closed copy of a backup into a new directory. */
     static PreparedBackup prepare(final SourceTree sources, final Path backup, final Path target, final LogPoint before)
     {
+        return prepare(sources, backup, target, before, false);
+    }
+
+    private static PreparedBackup prepare(
+        final SourceTree sources, final Path backup, final Path target, final LogPoint before, final boolean isTail)
+    {
         final List<String> command = ToolCommandFactory.node(
-            sources, "io.lockstep.node.BackupPreparer", RestoreOptions.toolArguments(before, backup, target));
+            sources, "io.lockstep.node.BackupPreparer", RestoreOptions.toolArguments(before, isTail, backup, target));
         if (0 != Foreground.attached("restore", command))
         {
             throw new CommandFailure("the backup was not prepared, and no data has changed");
@@ -139,6 +145,7 @@ public final class RestoreCommand extends InstanceCommand
         requireAtMostOne("--review", "--into", "--node", "--bridge", "--gateway");
         requireAtMostOne("--before", "--node", "--bridge", "--gateway", "--id");
         requireAtMostOne("--old-data", "--into", "--node", "--gateway");
+        final boolean isTail = options.isTail(into);
         final boolean isWhole = Stream.of(into, node, bridge, gateway).allMatch(Objects::isNull);
         final boolean isHost = isWhole && HostRestorer.isMeant(instance());
         require(null == id != (null == folder), null == id ? "FOLDER: is missing" : "--id: cannot be used with FOLDER");
@@ -165,7 +172,8 @@ public final class RestoreCommand extends InstanceCommand
         }
         if (null != into)
         {
-            final RestoreManifest manifest = prepare(SourceTree.find(), folder, into, options.before()).manifest();
+            final RestoreManifest manifest =
+                prepare(SourceTree.find(), folder, into, options.before(), isTail).manifest();
             options.advise(progress,
                 "prepared restore " + manifest.id() + ". Next: copy " + into + " to each machine. Stop the " +
                 "gateways and feeds, then the bridges, then the nodes. Run for each node: " + step(into, "--node"));

@@ -18,6 +18,10 @@ final class RestoreOptions
             "command.")
     private String before;
 
+    @Option(names = "--tail",
+        description = "With --into: leave out the events before the snapshot. The nodes fetch them in the background.")
+    private boolean isTail;
+
     /** Set by the command of a whole host, which takes the next step itself. */
     @Option(names = "--no-advice", hidden = true)
     private boolean hasNoAdvice;
@@ -35,6 +39,16 @@ final class RestoreOptions
         }
     }
 
+    /** @param into the value of that option, or null. */
+    boolean isTail(final Path into)
+    {
+        if (isTail && (null == into || null != before))
+        {
+            throw new UsageFailure(null == into ? "--tail: requires --into" : "--tail: cannot be used with --before");
+        }
+        return isTail;
+    }
+
     /** The option as a user types it, after a space; empty for null. */
     static String typed(final LogPoint before)
     {
@@ -42,10 +56,11 @@ final class RestoreOptions
     }
 
     /** The arguments of a node's tool. */
-    static List<String> toolArguments(final LogPoint before, final Path... paths)
+    static List<String> toolArguments(final LogPoint before, final boolean isTail, final Path... paths)
     {
-        return Stream.concat(
-            Stream.ofNullable(before).map((it) -> "--before=" + it), Stream.of(paths).map(Path::toString)).toList();
+        final Stream<String> options =
+            isTail ? Stream.of("--tail") : Stream.ofNullable(before).map((it) -> "--before=" + it);
+        return Stream.concat(options, Stream.of(paths).map(Path::toString)).toList();
     }
 
     void advise(final Progress progress, final String nextStep)

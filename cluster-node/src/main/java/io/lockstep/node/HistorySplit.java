@@ -1,0 +1,74 @@
+package io.lockstep.node;
+
+import io.lockstep.aeronpatch.CatalogImage;
+import io.lockstep.aeronpatch.StoredRecording;
+import io.lockstep.node.integrity.HistoryFetcher;
+import io.lockstep.node.storage.HistoryMarker;
+import io.lockstep.node.storage.StorageContext;
+import io.lockstep.util.UncheckedIo;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * Splits a backup's events at the segment of its snapshot. A restore needs the later ones. The restored nodes fetch the
+ * earlier ones in the background.
+ *
+ * @param events the backup's recording; null to leave nothing out.
+ * @param position the base of the first segment that is copied.
+ */
+record HistorySplit(StoredRecording events, long position)
+{
+    static final HistorySplit NONE = new HistorySplit(null, 0);
+
+    /** Leaves nothing out of a backup with damaged metadata, which only its copy can repair. */
+    static HistorySplit of(final Path backup)
+    {
+        try
+        {
+            final StoredRecording events =
+                CatalogImage.read(backup.resolve(StorageContext.ARCHIVE_FOLDER)).newestEvents();
+            final long snapshot = HistoryFetcher.snapshotEventPosition(backup);
+            if (null == events || snapshot <= events.startPosition() ||
+                events.isStopped() && snapshot > events.stopPosition())
+            {
+                return NONE;
+            }
+            final long base = events.files().beginOfFile(snapshot - 1);
+            return base > events.startPosition() ? new HistorySplit(events, base) : NONE;
+        }
+        catch (final IOException | UncheckedIOException ex)
+        {
+            return NONE;
+        }
+    }
+
+    boolean isLeftOut(final Path file)
+    {
+        final String[] name = file.getFileName().toString().split("[-.]");
+        return null != events && file.getFileName().toString().matches(events.id() + "-\\d{1,18}\\.rec") &&
+            Long.parseLong(name[1]) < position;
+    }
+
+    /** Has the verified copy's recording begin with its first file, and marks the rest as missing. */
+    void applyTo(final Path copy, final Consumer<String> progress)
+    {
+        if (null == events)
+        {
+            return;
+        }
+        if (HistoryFetcher.snapshotEventPosition(copy) < position)
+        {
+            throw new IllegalStateException("its newest snapshot is unusable; repeat the command without --tail");
+        }
+        final HistoryMarker marker = new HistoryMarker(copy);
+        marker.write(Math.min(events.startPosition(), marker.read().orElse(Long.MAX_VALUE)));
+        UncheckedIo.run(() ->
+            CatalogImage.read(copy.resolve(StorageContext.ARCHIVE_FOLDER)).storeStartPosition(events.id(), position));
+        progress.accept(((position - events.startPosition()) >> 20) + " MiB of older events are left out. KEEP " +
+            events.files().archiveDir().getParent() + " until each node's /status has missingHistoryBytes 0. One " +
+            "node must be able to read it at that path, or through a link repair-from in its data.dir");
+    }
+}
