@@ -43,6 +43,15 @@ class NodeRebuilderTest
     }
 
     @Test
+    void shouldPreferASourceWithAllEvents()
+    {
+        final NodeStatus fetching = NodeStatus.parse("{\"ready\":true,\"missingHistoryBytes\":64}");
+        assertEquals("b,b", NodeRebuilder.chooseSources("a,b", List.of(fetching, READY)));
+        assertEquals("a,b", NodeRebuilder.chooseSources("a,b", List.of(READY, NodeStatus.SILENT)));
+        assertEquals("a,b", NodeRebuilder.chooseSources("a,b", List.of(fetching, NodeStatus.SILENT)));
+    }
+
+    @Test
     void shouldCountOnlyANewMaximumAsProgress()
     {
         final AtomicLong nowNs = new AtomicLong();
