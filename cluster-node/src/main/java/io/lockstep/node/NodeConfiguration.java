@@ -152,8 +152,8 @@ public record NodeConfiguration(
                     "must be at most " + LEADER_TIMEOUT.name() + ", " + leaderTimeoutMs + ", not " + hostTimeoutMs);
             }
             return new Peers(
-                required, values.get(CREATES_CLUSTER), values.get(BACKGROUND_HISTORY), Duration.ofMillis(leaderTimeoutMs),
-                Duration.ofMillis(hostTimeoutMs));
+                required, values.get(CREATES_CLUSTER), values.get(BACKGROUND_HISTORY),
+                Duration.ofMillis(leaderTimeoutMs), Duration.ofMillis(hostTimeoutMs));
         }
 
         /** Short, because each step of an election may wait for a message that is resent only at this interval. */

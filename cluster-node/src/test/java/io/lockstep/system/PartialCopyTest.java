@@ -143,7 +143,7 @@ class PartialCopyTest
         cluster.stop(replaced);
         cluster.wipe(replaced);
         // A file in the place of its folder stops the fetch.
-        Files.createFile(Files.createDirectories(dataDir).resolve("history.part"));
+        Files.createFile(Files.createDirectories(dataDir).resolve("fetched-segment"));
         cluster.start(replaced);
         cluster.awaitReady();
         final long length = events(dataDir).files().fileLength();
@@ -153,7 +153,7 @@ class PartialCopyTest
         assertTrue(PeerHttpClient.get(member, "/metrics").contains("lockstep_history_missing_bytes " + length));
 
         cluster.stop(replaced);
-        Files.delete(dataDir.resolve("history.part"));
+        Files.delete(dataDir.resolve("fetched-segment"));
         cluster.start(replaced);
         cluster.awaitReady();
         Await.until("the older events", () -> 0 == cluster.node(replaced).integrity().missingHistoryBytes());
@@ -175,14 +175,14 @@ class PartialCopyTest
         properties.setProperty("seed.history.in.background", "true");
         properties.setProperty("fence.payouts", "false");
         properties.setProperty("data.dir", dir.toString());
-        Files.createFile(Files.createDirectories(dir.resolve("seed")).resolve("history.part"));
+        Files.createFile(Files.createDirectories(dir.resolve("seed")).resolve("fetched-segment"));
         final Path replica = dir.resolve("replica");
         try (TestStandby standby = new TestStandby(cluster, properties))
         {
             standby.awaitLog();
             assertEquals(events(replica).files().fileLength(), events(replica).startPosition());
 
-            Files.delete(replica.resolve("history.part"));
+            Files.delete(replica.resolve("fetched-segment"));
             Await.until("the older events", () -> new HistoryMarker(replica).read().isEmpty());
             assertHasFirstSegmentOf(0, replica);
         }

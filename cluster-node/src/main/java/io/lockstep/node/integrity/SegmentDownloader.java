@@ -29,7 +29,7 @@ import java.util.function.IntPredicate;
 final class SegmentDownloader
 {
     /** A segment is assembled here, so no reader of the archive sees a part of one. */
-    static final String WORK_FOLDER = "history.part";
+    static final String WORK_FOLDER = "fetched-segment";
 
     private final EventHeaderDecoder header = new EventHeaderDecoder();
     private final Path dataDir;
