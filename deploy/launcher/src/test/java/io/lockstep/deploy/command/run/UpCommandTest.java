@@ -140,7 +140,7 @@ class UpCommandTest
         {
             up("--defaults", "0.8");
             assertEquals("api.keys.strict.staff=true\nfix.contradictions=reject\n" + FIX_OF_07 +
-                "ready.while.lagging=true\nfence.payouts=true\n", defaultSettings());
+                "ready.while.lagging=true\nfence.payouts=true\nseed.history.in.background=true\n", defaultSettings());
         }
 
         final List<String> said = new ArrayList<>();
