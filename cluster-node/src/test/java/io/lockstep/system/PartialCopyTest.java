@@ -5,6 +5,7 @@ import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.aeronpatch.CatalogImage;
 import io.lockstep.aeronpatch.FrameScanner;
+import io.lockstep.aeronpatch.RecordedFrames;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.node.BackupPreparer;
@@ -26,6 +27,7 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestStandby;
 import io.lockstep.testing.TestTrading;
 import org.agrona.CloseHelper;
+import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -217,8 +219,17 @@ class PartialCopyTest
     private static void assertHasFirstSegmentOf(final int nodeId, final Path dataDir) throws IOException
     {
         assertEquals(0, events(dataDir).startPosition());
-        assertEquals(
-            -1, Files.mismatch(events(cluster.dataDir(nodeId)).files().file(0), events(dataDir).files().file(0)));
+        assertEquals(checksums(events(cluster.dataDir(nodeId))), checksums(events(dataDir)));
+    }
+
+    /** Sums those of the first segment's events. Padding keeps its publication's session id, so the files differ. */
+    private static long checksums(final StoredRecording events)
+    {
+        final MutableLong sum = new MutableLong();
+        final long length = events.files().fileLength();
+        assertEquals(length, new FrameScanner(events).scan(0, length, (position, buffer, frame) ->
+            sum.addAndGet(RecordedFrames.isPadding(buffer, frame) ? 0 : RecordedFrames.checksum(buffer, frame))));
+        return sum.get();
     }
 
     /** Turns the agent's hour into a moment, and counts the answers to its queries. */
