@@ -182,6 +182,9 @@ public final class GatewayConfiguration
     private static final Setting<Path> MODEL_FILE = KEYS.addOptional("model.file", Rule.path(),
         "api.keys.file with .model at its end",
         "file that persists the read model, so that a restart need not replay all events");
+    private static final Setting<String> HISTORY_BACKFILL = KEYS.add(
+        ChangedDefault.HISTORY_BACKFILL, Rule.matching("all or day", Pattern.compile("all|day")),
+        "whether a gateway that starts from a snapshot reads all earlier events, or only the last 25 hours");
     private static final Setting<Path> REPORTS_DIR = KEYS.addOptional("reports.dir", Rule.path(),
         "model.file with .reports at its end", "folder of the execution reports for replays, and of FIX sessions");
     private static final Setting<Long> REPORTS_RETENTION_HOURS = KEYS.add(
@@ -385,7 +388,8 @@ public final class GatewayConfiguration
         return new ClusterConnection.Settings(
             values.get(INGRESS), values.get(ARCHIVES).stream().map(Endpoint::toString).collect(Collectors.joining(",")),
             keyFile(), values.get(EGRESS_HOST), Objects.toString(values.get(AERON_DIR), ""),
-            values.get(REPLY_TIMEOUT_MS), maxInFlight(), modelFile(), values.get(EVENT_ARCHIVE), udp());
+            values.get(REPLY_TIMEOUT_MS), maxInFlight(), modelFile(), values.get(EVENT_ARCHIVE), udp(),
+            "day".equals(values.get(HISTORY_BACKFILL)), TimeUnit.HOURS.toNanos(values.get(REPORTS_RETENTION_HOURS)));
     }
 
     Path keyFile()

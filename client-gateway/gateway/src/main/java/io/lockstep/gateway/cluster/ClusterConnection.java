@@ -88,10 +88,7 @@ public final class ClusterConnection implements AutoCloseable
                 .maxInFlight(Math.min(
                     AdmissionControl.totalCapacity(settings.maxInFlight()) + 1, MAX_CLIENT_IN_FLIGHT)));
             final ExchangeClient session = client;
-            final SnapshotFetcher snapshots =
-                new SnapshotFetcher(settings.archives(), settings.egressHost(), driver.aeronDirectoryName(), key);
-            final ModelLoader loader =
-                new ModelLoader(settings.modelFile(), snapshots::newest, ModelLoader.MAX_EVENTS_TO_READ);
+            final ModelLoader loader = newLoader(settings, key);
             events = new RestoringEventFeed(
                 agent.feed(), loader, new ModelSaver(settings.modelFile(), recorder), recorder,
                 (checkpoint, handler) -> new EventTailFeed(EventTail.launch(tails.get()
@@ -113,6 +110,17 @@ public final class ClusterConnection implements AutoCloseable
             CloseHelper.quietCloseAll(events, client, mark, driver);
             throw ex;
         }
+    }
+
+    private ModelLoader newLoader(final Settings settings, final PrincipalKey key)
+    {
+        final SnapshotFetcher nodes =
+            new SnapshotFetcher(settings.archives(), settings.egressHost(), driver.aeronDirectoryName(), key);
+        final BackfillWindow window = !settings.isBackfillBounded() ? null :
+            new BackfillWindow(settings.reportRetentionNs(), new EventLocator(nodes, settings.egressHost())::locate);
+        return new ModelLoader(
+            settings.modelFile(), nodes::newest, ModelLoader.MAX_EVENTS_TO_READ, Runtime.getRuntime().maxMemory(),
+            window);
     }
 
     static EventTail.Context tailContext(
@@ -161,7 +169,9 @@ public final class ClusterConnection implements AutoCloseable
         int maxInFlight,
         Path modelFile,
         Path eventArchive,
-        UdpSettings udp)
+        UdpSettings udp,
+        boolean isBackfillBounded,
+        long reportRetentionNs)
     {
     }
 

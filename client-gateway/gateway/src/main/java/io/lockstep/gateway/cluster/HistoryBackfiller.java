@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 /**
  * Backfills history: it replays the events before a snapshot into a second model, while the gateway already serves from
  * the snapshot. Once the second model has nearly caught up, it can replace the first. Runs on its own thread, at half a
- * core at most.
+ * core at most, and saves its progress as the gateway saves its own model.
  */
 final class HistoryBackfiller implements AutoCloseable
 {
@@ -41,6 +41,9 @@ final class HistoryBackfiller implements AutoCloseable
     private final LongPredicate fitsHeap;
     private final EventRecorder recorder;
     private final Thread thread = Threads.daemon("history-reader", this::run);
+    private final Runnable save;
+    private long savedEventSeq;
+    private long lastSaveNs;
     private volatile State state = State.READING;
     private volatile boolean isClosed;
 
@@ -49,14 +52,18 @@ final class HistoryBackfiller implements AutoCloseable
      * @param gatewayEventSeq supplies the last event of the gateway's model.
      * @param fitsHeap whether a second model of the given bytes fits beside the gateway's.
      * @param recorder follows the second model. The backfill pauses while it is full.
+     * @param save saves the second model. It is called between commands.
      */
     HistoryBackfiller(
         final ReadModel model,
         final EventFeed tail,
         final LongSupplier gatewayEventSeq,
         final LongPredicate fitsHeap,
-        final EventRecorder recorder)
+        final EventRecorder recorder,
+        final Runnable save)
     {
+        this.save = save;
+        this.savedEventSeq = model.eventSeq();
         this.recorder = recorder;
         this.fitsHeap = fitsHeap;
         this.model = model;
@@ -70,12 +77,12 @@ final class HistoryBackfiller implements AutoCloseable
         return state;
     }
 
-    /** Reads further events on the caller's thread. Call it only after seeing {@link State#NEAR}. */
+    /** Reads further events on the caller's thread. The agent may call it only after seeing {@link State#NEAR}. */
     int poll(final int eventLimit)
     {
         try
         {
-            return recorder.isFull() ? 0 : tail.poll(eventLimit);
+            return State.FAILED == state || recorder.isFull() ? 0 : tail.poll(eventLimit);
         }
         catch (final RuntimeException ex)
         {
@@ -93,19 +100,25 @@ final class HistoryBackfiller implements AutoCloseable
     private void run()
     {
         int rounds = 0;
+        long nextSaveNs = System.nanoTime() + ModelSaver.INTERVAL_NS;
         try
         {
-            while (!isClosed && model.eventSeq() + NEAR < gatewayEventSeq.getAsLong())
+            while (!isClosed && State.READING == state && model.eventSeq() + NEAR < gatewayEventSeq.getAsLong())
             {
                 final long beginNs = System.nanoTime();
-                final int work = recorder.isFull() ? 0 : tail.poll(EVENT_LIMIT);
+                if (beginNs - nextSaveNs >= 0)
+                {
+                    saveProgress();
+                    nextSaveNs = beginNs + Math.max(ModelSaver.INTERVAL_NS, ModelSaver.PAUSE_FACTOR * lastSaveNs);
+                }
+                final int work = poll(EVENT_LIMIT);
                 LockSupport.parkNanos(0 == work ? PAUSE_NS : System.nanoTime() - beginNs);
                 if (0 == ++rounds % POLLS_PER_HEAP_CHECK && !fitsHeap.test(model.heapBytes()))
                 {
                     throw new IllegalStateException("the heap is too small for a second model");
                 }
             }
-            state = State.NEAR;
+            state = State.READING == state ? State.NEAR : state;
         }
         catch (final RuntimeException ex)
         {
@@ -113,12 +126,44 @@ final class HistoryBackfiller implements AutoCloseable
         }
     }
 
-    @Override
-    public void close()
+    private void saveProgress()
+    {
+        final long beginNs = System.nanoTime();
+        int work = 1;
+        while (work > 0 && !model.isAtCommandBoundary())
+        {
+            work = poll(1);
+        }
+        if (State.FAILED != state && model.isAtCommandBoundary() && 0 == model.versionGapCount() &&
+            model.eventSeq() != savedEventSeq)
+        {
+            save.run();
+            savedEventSeq = model.eventSeq();
+            lastSaveNs = System.nanoTime() - beginNs;
+        }
+    }
+
+    /** For a shutdown. If the last save was slow, the previous file is kept instead. */
+    void stopAndSave()
+    {
+        stop();
+        if (State.FAILED != state && lastSaveNs <= ModelSaver.MAX_LAST_NS)
+        {
+            saveProgress();
+        }
+    }
+
+    private void stop()
     {
         isClosed = true;
         LockSupport.unpark(thread);
         Threads.join(thread);
+    }
+
+    @Override
+    public void close()
+    {
+        stop();
         tail.close();
     }
 }

@@ -24,7 +24,7 @@ final class ModelLoader implements AutoCloseable
 {
     /** Replaying this many events takes a few seconds, and yields more history than a snapshot has. */
     static final long MAX_EVENTS_TO_READ = 250_000;
-    private static final int HEAP_PER_FILE_BYTE = 2;
+    static final int HEAP_PER_FILE_BYTE = 2;
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelLoader.class);
 
     /** The source of the nodes' snapshots. */
@@ -38,6 +38,8 @@ final class ModelLoader implements AutoCloseable
     private final Snapshots snapshots;
     private final long maxEventsToRead;
     private final long maxHeapBytes;
+    private final BackfillWindow window;
+    private final BackfillPlanner planner;
     private final Set<Source> rejected = EnumSet.noneOf(Source.class);
     private final AtomicReference<ModelStartPoint> found = new AtomicReference<>();
     private Thread thread;
@@ -46,11 +48,19 @@ final class ModelLoader implements AutoCloseable
     /** @param maxEventsToRead a snapshot is used only if it saves replaying more events than this. */
     ModelLoader(final Path file, final Snapshots snapshots, final long maxEventsToRead)
     {
-        this(file, snapshots, maxEventsToRead, Runtime.getRuntime().maxMemory());
+        this(file, snapshots, maxEventsToRead, Runtime.getRuntime().maxMemory(), null);
     }
 
-    ModelLoader(final Path file, final Snapshots snapshots, final long maxEventsToRead, final long maxHeapBytes)
+    /** @param window null to backfill from the first event. */
+    ModelLoader(
+        final Path file,
+        final Snapshots snapshots,
+        final long maxEventsToRead,
+        final long maxHeapBytes,
+        final BackfillWindow window)
     {
+        this.window = window;
+        this.planner = new BackfillPlanner(file, window, this::fitsHeap);
         this.maxHeapBytes = maxHeapBytes;
         this.file = file;
         this.snapshots = snapshots;
@@ -62,6 +72,17 @@ final class ModelLoader implements AutoCloseable
     {
         thread = Threads.daemon("model-loader", this::run);
         thread.start();
+    }
+
+    Path file()
+    {
+        return file;
+    }
+
+    /** Use it only after {@link #poll} has returned a start point. */
+    BackfillPlanner planner()
+    {
+        return planner;
     }
 
     /** Takes the start point; null while it is still loading, and after it has been taken. */
@@ -88,6 +109,7 @@ final class ModelLoader implements AutoCloseable
         if (!isClosed)
         {
             LOGGER.info("the read model begins with {}", textOf(start));
+            planner.prepare(start);
             found.set(start);
         }
     }
@@ -108,7 +130,7 @@ final class ModelLoader implements AutoCloseable
         if (null != saved)
         {
             final SnapshotModelBuilder newer = snapshot(saved.eventSeq() + 1 + maxEventsToRead);
-            final ModelStartPoint start = null == newer ? ofFile() : ofSnapshot(newer, true);
+            final ModelStartPoint start = null == newer ? read(file) : ofSnapshot(newer, true);
             if (null != start)
             {
                 return start;
@@ -126,17 +148,18 @@ final class ModelLoader implements AutoCloseable
         }
         catch (final IOException | RuntimeException ex)
         {
-            warnOfFile(ex);
+            warnOfFile(file, ex);
             return null;
         }
     }
 
-    private void warnOfFile(final Exception cause)
+    private static void warnOfFile(final Path file, final Exception cause)
     {
         LOGGER.warn("ignoring the unreadable read model file {}: {}", file, cause.toString());
     }
 
-    private ModelStartPoint ofFile()
+    /** Returns null if the file is unreadable. */
+    static ModelStartPoint read(final Path file)
     {
         try
         {
@@ -146,28 +169,28 @@ final class ModelLoader implements AutoCloseable
         }
         catch (final IOException | RuntimeException ex)
         {
-            warnOfFile(ex);
+            warnOfFile(file, ex);
             return null;
         }
     }
 
-    /**
-     * Starts from a snapshot. The history before it is backfilled into a second model, if the heap has room for both
-     * models.
-     */
+    /** Starts from a snapshot. A second model continues the file, if the heap has room for both models. */
     private ModelStartPoint ofSnapshot(final SnapshotModelBuilder snapshot, final boolean hasFile)
     {
         final long bytes = snapshot.model().heapBytes();
         ModelStartPoint past = null;
         if (fitsHeap(2 * bytes))
         {
-            past = hasFile && fitsHeap(bytes + HEAP_PER_FILE_BYTE * file.toFile().length()) ? ofFile() : null;
-            past = null == past || past.model().isHistoryMissing() ? ModelStartPoint.ofFirstEvent() : past;
-        }
-        else
-        {
-            LOGGER.warn("not backfilling the history before the snapshot: a second model needs a heap of {} MB",
-                HeapEstimator.neededBytes(2 * bytes) >> 20);
+            past = hasFile && fitsHeap(bytes + HEAP_PER_FILE_BYTE * file.toFile().length()) ? read(file) : null;
+            if (null == window)
+            {
+                past = null == past ? ModelStartPoint.ofFirstEvent() : past;
+            }
+            else if (null != past &&
+                !window.coversOutage(snapshot.model().clusterTimeNs() - past.model().clusterTimeNs()))
+            {
+                past = null;
+            }
         }
         return new ModelStartPoint(
             Source.SNAPSHOT, snapshot.model(),
@@ -213,5 +236,6 @@ final class ModelLoader implements AutoCloseable
     {
         isClosed = true;
         thread.interrupt();
+        planner.close();
     }
 }

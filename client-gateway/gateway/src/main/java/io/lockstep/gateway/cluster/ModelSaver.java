@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Saves the read model to its file once a minute if it has changed, and at shutdown. The agent's thread serialises one
@@ -22,12 +23,12 @@ import java.util.concurrent.TimeUnit;
 final class ModelSaver implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelSaver.class);
-    private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+    static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     /** The pause after a save is at least this many times as long as the save took. */
-    private static final int PAUSE_FACTOR = 10;
+    static final int PAUSE_FACTOR = 10;
     private static final long NOTHING = -1;
     /** Bounds the save at shutdown, because supervisors wait only a few seconds. */
-    private static final long MAX_LAST_NS = TimeUnit.SECONDS.toNanos(5);
+    static final long MAX_LAST_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Path file;
     private final EventRecorder recorder;
@@ -41,6 +42,8 @@ final class ModelSaver implements AutoCloseable
     private long nextNs;
     private long lastNs;
     private boolean hasTime;
+    private Runnable onWritten;
+    private final AtomicReference<Runnable> onNextSave = new AtomicReference<>();
     private volatile boolean isWriting;
     private volatile boolean hasFailed;
     private volatile long savedEventSeq = NOTHING;
@@ -71,6 +74,35 @@ final class ModelSaver implements AutoCloseable
         savedEventSeq = ModelStartPoint.Source.FILE == start.source() ? neededEventSeq : NOTHING;
     }
 
+    /** The model's contents are about to be replaced, so a save in progress is abandoned. */
+    void onReplaced()
+    {
+        if (null != writer)
+        {
+            writer = null;
+            executor.execute(this::abandon);
+        }
+    }
+
+    /** Saves the model again, even if no event arrives, and then runs the task on any thread. */
+    void afterNextSave(final Runnable task)
+    {
+        onNextSave.set(task);
+    }
+
+    private boolean isSaved(final ModelUpdater feed)
+    {
+        return feed.model().eventSeq() == savedEventSeq && null == onNextSave.get();
+    }
+
+    private void complete(final Runnable task)
+    {
+        if (null != task && onNextSave.compareAndSet(task, null))
+        {
+            task.run();
+        }
+    }
+
     /** Call it between commands. Returns the work count. */
     int poll(final long nowNs, final ModelUpdater feed)
     {
@@ -85,13 +117,14 @@ final class ModelSaver implements AutoCloseable
         }
         if (null == writer)
         {
-            begin = nowNs - nextNs < 0 || feed.model().eventSeq() == savedEventSeq ? null : feed.checkpointBefore();
+            begin = nowNs - nextNs < 0 || isSaved(feed) ? null : feed.checkpointBefore();
             if (null == begin)
             {
                 return 0;
             }
             beginNs = nowNs;
             hasFailed = false;
+            onWritten = onNextSave.get();
             writer = new ModelWriter(feed.model());
         }
         if (!hasFailed && writer.isOverrun())
@@ -129,11 +162,12 @@ final class ModelSaver implements AutoCloseable
             output.write(image);
             if (!isMore)
             {
-                syncRecorder();
+                syncRecorder(recorder);
                 output.finish(lastHash);
                 neededEventSeq = begin.eventSeq() + 1;
                 savedEventSeq = neededEventSeq;
                 output = null;
+                complete(onWritten);
             }
         }
         catch (final IOException | RuntimeException ex)
@@ -152,7 +186,7 @@ final class ModelSaver implements AutoCloseable
     }
 
     /** A restart from a model that is ahead of the stored reports would have to delete them. */
-    private void syncRecorder() throws IOException
+    private static void syncRecorder(final EventRecorder recorder) throws IOException
     {
         if (!recorder.sync())
         {
@@ -164,12 +198,21 @@ final class ModelSaver implements AutoCloseable
     void saveAll(final ModelUpdater feed)
     {
         close();
-        final Checkpoint checkpoint = lastNs > MAX_LAST_NS || feed.model().eventSeq() == savedEventSeq ?
-            null : feed.checkpointBefore();
+        if (lastNs <= MAX_LAST_NS && !isSaved(feed) && saveWhole(file, feed, recorder))
+        {
+            complete(onNextSave.get());
+        }
+    }
+
+    /** Saves a model on its own thread, between commands. Returns whether it did. */
+    static boolean saveWhole(final Path file, final ModelUpdater feed, final EventRecorder recorder)
+    {
+        final Checkpoint checkpoint = feed.checkpointBefore();
         if (null == checkpoint)
         {
-            return;
+            return false;
         }
+        final ModelSerializer image = ModelSerializer.empty();
         try (ModelFile.Output whole = new ModelFile.Output(file, checkpoint))
         {
             final ModelWriter all = new ModelWriter(feed.model());
@@ -180,13 +223,15 @@ final class ModelSaver implements AutoCloseable
                 isMore = all.write(image);
                 whole.write(image);
             }
-            syncRecorder();
+            syncRecorder(recorder);
             whole.finish(feed.chainHash());
             LOGGER.info("saved the read model to {} at event {}", file, feed.model().eventSeq());
+            return true;
         }
         catch (final IOException | UncheckedIOException ex)
         {
             LOGGER.warn("cannot save the read model to {}: {}", file, ex.toString());
+            return false;
         }
     }
 

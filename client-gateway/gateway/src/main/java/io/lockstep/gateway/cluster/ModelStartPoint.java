@@ -9,7 +9,7 @@ import io.lockstep.gateway.model.ReadModel;
  * @param checkpoint events are read from here on; the model may already include the first of them.
  * @param last the latest event that any part of the model includes; 0 for none.
  * @param lastHash the unsigned chain hash of that event.
- * @param past an earlier start point from which history can be backfilled, or null.
+ * @param past an earlier start point from which the events that a snapshot skips can be read, or null.
  */
 record ModelStartPoint(
     Source source, ReadModel model, Checkpoint checkpoint, long last, long lastHash, ModelStartPoint past)
@@ -21,7 +21,9 @@ record ModelStartPoint(
         /** A snapshot of a node. */
         SNAPSHOT,
         /** An empty model, to replay from the first event. */
-        FIRST_EVENT
+        FIRST_EVENT,
+        /** An empty model that takes only the public trades, from the start of a {@link BackfillWindow}. */
+        WINDOW
     }
 
     static ModelStartPoint ofFirstEvent()

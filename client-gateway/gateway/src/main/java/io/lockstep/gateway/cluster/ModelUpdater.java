@@ -152,10 +152,17 @@ final class ModelUpdater implements EventHandler
         publish();
     }
 
-    /** Switches to a model that is at the same event and has more history. */
+    /** Takes the history of a model that is at the same event. */
     void take(final ModelUpdater other)
     {
-        model.take(other.model);
+        if (other.model.hasOnlyTrades())
+        {
+            model.takeTrades(other.model);
+        }
+        else
+        {
+            model.take(other.model);
+        }
         before = other.before;
         beforeHash = other.beforeHash;
     }
@@ -177,6 +184,11 @@ final class ModelUpdater implements EventHandler
     Checkpoint checkpoint()
     {
         return new Checkpoint(readEventSeq, after, afterHash);
+    }
+
+    long readEventSeq()
+    {
+        return readEventSeq;
     }
 
     /** The chain hash after the last event. */

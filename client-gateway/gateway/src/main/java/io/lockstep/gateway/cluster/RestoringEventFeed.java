@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * Restores the read model from a start point, feeds it the later events, and saves it periodically. If the start point
@@ -31,6 +32,10 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     /** The second model, which receives the events from before the snapshot. */
     private ModelUpdater older;
     private boolean isRecordingOlder;
+    /** Whether the running backfill is the planner's. Otherwise the second model continues the gateway's file. */
+    private boolean isPlanned;
+    private boolean isPlanComplete;
+    private long planEventSeq;
     /** Null while the recorder keeps up. */
     private ReportBackfiller reports;
 
@@ -65,13 +70,13 @@ final class RestoringEventFeed implements EventFeed, EventHandler
             feed.begin(start.model(), start.checkpoint());
             saver.begin(start);
             tail = tails.apply(start.checkpoint(), this);
-            readHistory();
+            continueFile();
             start = start.withoutModels();
             return 1;
         }
         try
         {
-            final int work = pollReports(eventLimit);
+            final int work = pollReports(eventLimit) + pollPlanner();
             // The recorder returns to the model between commands, so the model must not run past the next boundary.
             final int limit = null != reports && 0 == reports.lag() ? 1 : eventLimit;
             return work + (isHistoryNear() ? pollBoth(limit) : tail.poll(limit));
@@ -109,43 +114,90 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         reports = null;
     }
 
-    private void readHistory()
+    /** Reads what the snapshot has skipped since the gateway's last run. The older history follows afterwards. */
+    private void continueFile()
     {
         final ModelStartPoint past = start.past();
         // The snapshot has skipped events that the recorder lacks, and the second model is about to read them.
         isRecordingOlder = null != past && recorder.eventSeq() > past.checkpoint().eventSeq() &&
             recorder.eventSeq() < start.checkpoint().eventSeq();
         feed.record(isRecordingOlder ? EventRecorder.NONE : recorder);
-        if (null != past)
+        if (isRecordingOlder || null != past && ModelStartPoint.Source.FILE == past.source())
         {
-            older = new ModelUpdater();
-            older.begin(past.model(), past.checkpoint());
-            older.record(isRecordingOlder ? recorder : EventRecorder.NONE);
-            final ModelUpdater reader = older;
-            final EventHandler handler = (buffer, offset, length, eventSeq, endPosition, chainHash) ->
-            {
-                past.check(eventSeq, chainHash);
-                reader.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
-            };
-            final EventFeed olderEvents = isRecordingOlder ?
-                new RetryingEventFeed(tails, past.checkpoint(), handler, SystemNanoClock.INSTANCE) :
-                tails.apply(past.checkpoint(), handler);
-            history = new HistoryBackfiller(
-                older.model(), olderEvents, feed::eventSeq, (bytes) -> loader.fitsHeap(bytes + feed.heapBytes()),
-                isRecordingOlder ? recorder : EventRecorder.NONE);
+            backfill(past, (model) -> ModelSaver.saveWhole(loader.file(), model, recorder));
         }
     }
 
-    /** Whether the backfill of older history is still running. */
+    private int pollPlanner()
+    {
+        final BackfillPlanner planner = loader.planner();
+        final BackfillPlanner.Plan next = null == history && feed.isSound() ? planner.poll(feed.model()) : null;
+        if (null == next)
+        {
+            return 0;
+        }
+        if (null == next.start())
+        {
+            onPlanEnded(next.isComplete());
+            return 1;
+        }
+        isPlanned = true;
+        isPlanComplete = next.isComplete();
+        planEventSeq = next.start().checkpoint().eventSeq();
+        LOGGER.info("backfilling the {} after event {}",
+            next.start().model().hasOnlyTrades() ? "public trades" : "history", planEventSeq);
+        // A restart would take the progress of an incomplete plan for that of a complete one.
+        backfill(next.start(), !next.isComplete() ? (model) -> {} :
+            (model) -> ModelSaver.saveWhole(planner.progressFile(), model, EventRecorder.NONE));
+        return 1;
+    }
+
+    private void onPlanEnded(final boolean isComplete)
+    {
+        if (isComplete)
+        {
+            saver.afterNextSave(loader.planner()::deleteProgress);
+        }
+        else
+        {
+            loader.planner().retryLater();
+        }
+    }
+
+    private void backfill(final ModelStartPoint from, final Consumer<ModelUpdater> save)
+    {
+        final ModelStartPoint past = from.withoutModels();
+        final ModelUpdater reader = new ModelUpdater();
+        older = reader;
+        older.begin(from.model(), past.checkpoint());
+        older.record(isRecordingOlder ? recorder : EventRecorder.NONE);
+        final EventHandler handler = (buffer, offset, length, eventSeq, endPosition, chainHash) ->
+        {
+            past.check(eventSeq, chainHash);
+            reader.onEvent(buffer, offset, length, eventSeq, endPosition, chainHash);
+        };
+        final EventFeed olderEvents = isRecordingOlder ?
+            new RetryingEventFeed(tails, past.checkpoint(), handler, SystemNanoClock.INSTANCE) :
+            tails.apply(past.checkpoint(), handler);
+        history = new HistoryBackfiller(
+            older.model(), olderEvents, feed::eventSeq, (bytes) -> loader.fitsHeap(bytes + feed.heapBytes()),
+            isRecordingOlder ? recorder : EventRecorder.NONE, () -> save.accept(reader));
+    }
+
+    /** Whether a backfill of older history is running, or about to start. */
     boolean isReadingHistory()
     {
-        return null != history;
+        return null != history || null != tail && loader.planner().isPlanning();
     }
 
     private boolean isHistoryNear()
     {
         if (null != history && HistoryBackfiller.State.FAILED == history.state())
         {
+            if (isPlanned)
+            {
+                onPlanEnded(false);
+            }
             closeHistory();
         }
         return null != history && HistoryBackfiller.State.NEAR == history.state();
@@ -155,14 +207,21 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     private int pollBoth(final int eventLimit)
     {
         final ReadModel model = feed.model();
-        final long ahead = model.eventSeq() - older.model().eventSeq();
+        // A model from a file counts only once its last event has been read again, which verifies its chain hash.
+        final long ahead = model.eventSeq() - older.readEventSeq();
         if (ahead > 0)
         {
             return pollHistory(ahead, eventLimit);
         }
         if (0 == ahead && older.model().isAtCommandBoundary() && model.isAtCommandBoundary())
         {
+            saver.onReplaced();
             feed.take(older);
+            if (isPlanned)
+            {
+                loader.planner().onRead(planEventSeq);
+                onPlanEnded(isPlanComplete);
+            }
             closeHistory();
             LOGGER.info("the history before the snapshot is backfilled, at event {}", model.eventSeq());
             return 1;
@@ -173,9 +232,9 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     /** The gateway's model waits only for a backfill that advances, and that is about to reach it. */
     private int pollHistory(final long ahead, final int eventLimit)
     {
-        final long beforeEventSeq = older.model().eventSeq();
+        final long beforeEventSeq = older.readEventSeq();
         final int work = history.poll((int)Math.min(ahead, eventLimit));
-        final int readCount = (int)(older.model().eventSeq() - beforeEventSeq);
+        final int readCount = (int)(older.readEventSeq() - beforeEventSeq);
         if (0 == readCount)
         {
             return work + tail.poll(eventLimit);
@@ -189,6 +248,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         CloseHelper.quietClose(history);
         history = null;
         older = null;
+        isPlanned = false;
         if (isRecordingOlder)
         {
             isRecordingOlder = false;
@@ -245,13 +305,14 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     @Override
     public int onCycle(final long nowNs)
     {
+        loader.planner().onTime(nowNs);
         return maySave() ? saver.poll(nowNs, feed) : 0;
     }
 
     /** A restart replays only the events after the saved model, so it must not be ahead of the recorder. */
     private boolean maySave()
     {
-        return null != tail && null == history && null == reports && feed.isSound();
+        return null != tail && (null == history || isPlanned) && null == reports && feed.isSound();
     }
 
     @Override
@@ -273,6 +334,10 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         if (maySave())
         {
             saver.saveAll(feed);
+        }
+        if (null != history)
+        {
+            history.stopAndSave();
         }
         closeHistory();
         CloseHelper.quietCloseAll(reports, tail, saver);

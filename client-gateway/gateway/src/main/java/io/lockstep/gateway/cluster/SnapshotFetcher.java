@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Fetches the nodes' latest snapshot from their Aeron Archives. Calls block. Not thread-safe. */
@@ -52,17 +53,23 @@ public final class SnapshotFetcher
     SnapshotModelBuilder newest(
         final long minEventSeq, final BooleanSupplier isStopped, final Supplier<SnapshotModelBuilder> builders)
     {
+        return ask("fetch a snapshot", isStopped, (archive) -> newest(archive, minEventSeq, builders));
+    }
+
+    /** Runs a query on the first node that answers it. Returns null once it is stopped. */
+    <T> T ask(final String purpose, final BooleanSupplier isStopped, final Function<AeronArchive, T> query)
+    {
         while (!isStopped.getAsBoolean())
         {
             for (final String endpoint : archives.split(","))
             {
                 try (AeronArchive archive = connect(endpoint))
                 {
-                    return newest(archive, minEventSeq, builders);
+                    return query.apply(archive);
                 }
                 catch (final AeronException ex)
                 {
-                    LOGGER.info("cannot fetch a snapshot from {}: {}", endpoint, ex.getMessage());
+                    LOGGER.info("cannot {} from {}: {}", purpose, endpoint, ex.getMessage());
                 }
             }
             LockSupport.parkNanos(PAUSE_NS);

@@ -294,6 +294,25 @@ public final class BookView
         candles.markMissing(last);
     }
 
+    /** Whether no trade is known from an earlier millisecond. */
+    boolean isInFirstMillisecond(final TradeView trade)
+    {
+        return trades.isEmpty() && (lastEvictedTradeId < 0 ||
+            TimeUnit.NANOSECONDS.toMillis(lastEvictedTradeNs) == TimeUnit.NANOSECONDS.toMillis(trade.timeNs()));
+    }
+
+    /** Takes over the trades, statistics and candles of another model's book, which must not be used afterwards. */
+    void takeTrades(final BookView other)
+    {
+        trades = other.trades;
+        aggregateTrades = other.aggregateTrades;
+        day = other.day;
+        fiveMinutes = other.fiveMinutes;
+        candles.take(other.candles);
+        lastEvictedTradeId = other.lastEvictedTradeId;
+        lastEvictedTradeNs = other.lastEvictedTradeNs;
+    }
+
     /** Takes over the contents of another book, which must not be used afterwards. */
     void take(final BookView other)
     {

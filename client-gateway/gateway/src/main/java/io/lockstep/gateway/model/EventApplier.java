@@ -76,7 +76,14 @@ final class EventApplier implements EventListener
         final EventHeaderDecoder header = view.wrap(buffer, offset).requireKnownOrSkippable().header();
         state.eventSeq = header.eventSeq();
         state.clusterTimeNs = header.clusterTimeNs();
-        if (!state.hasOnlyOrders)
+        if (state.hasOnlyTrades)
+        {
+            if (TradeDecoder.TEMPLATE_ID == view.templateId())
+            {
+                collect(view.trade());
+            }
+        }
+        else if (!state.hasOnlyOrders)
         {
             EventDispatcher.dispatch(view, this);
             state.recentEvents.onEvent(view, buffer, offset);
@@ -491,15 +498,11 @@ final class EventApplier implements EventListener
             leg(state.revenueAccountId, quote, event.revenueQuote());
         }
 
-        final boolean buyerIsMaker = Side.SELL == event.takerSide();
-        final TradeView trade = new TradeView(
-            event.tradeId(), event.price(), event.quantity(), event.quoteAmount(), state.clusterTimeNs, buyerIsMaker);
+        final TradeView trade = publicTradeOf(event);
         final BookView book = state.bookOf(event.instrumentId());
         if (isNewTo(book))
         {
-            book.add(trade);
-            book.aggregateTrades().add(trade, Bool.TRUE == event.auction() ? AggregateTrades.NO_TAKER :
-                buyerIsMaker ? event.sellerOrderId() : event.buyerOrderId());
+            add(book, trade, event);
             state.listener.onTrade(event.instrumentId(), trade);
         }
         if (beginChange(event.buyerAccountId(), event.buyerOrderId()))
@@ -511,6 +514,38 @@ final class EventApplier implements EventListener
         {
             countFill(event, event.sellerOrderId());
             orders.fill(event, Side.SELL, trade);
+        }
+    }
+
+    private TradeView publicTradeOf(final TradeDecoder event)
+    {
+        return new TradeView(
+            event.tradeId(), event.price(), event.quantity(), event.quoteAmount(), state.clusterTimeNs,
+            Side.SELL == event.takerSide());
+    }
+
+    private static void add(final BookView book, final TradeView trade, final TradeDecoder event)
+    {
+        final long takerOrderId = trade.buyerIsMaker() ? event.sellerOrderId() : event.buyerOrderId();
+        book.add(trade);
+        book.aggregateTrades().add(trade, Bool.TRUE == event.auction() ? AggregateTrades.NO_TAKER : takerOrderId);
+    }
+
+    /**
+     * The price before a market's first trade is unknown, so its history begins after that trade's millisecond. A
+     * market that first trades after the gap is left out, because the other model has more of it.
+     */
+    private void collect(final TradeDecoder event)
+    {
+        final TradeView trade = publicTradeOf(event);
+        final BookView book = state.bookOf(event.instrumentId());
+        if (state.eventSeq <= state.missing.eventSeq() && book.isInFirstMillisecond(trade))
+        {
+            book.markMissing(trade);
+        }
+        else if (book.lastTradeId() >= 0)
+        {
+            add(book, trade, event);
         }
     }
 

@@ -49,6 +49,8 @@ final class ModelState
     OrderFork fork;
     /** Whether this is such a second model. */
     boolean hasOnlyOrders;
+    /** Whether this model collects only public trades, for another model whose gap is {@link #missing}. */
+    boolean hasOnlyTrades;
     HistoryGap missing;
     /** The seed of the candles before each market's first trade. It is configured, and never saved. */
     OptionalLong pastSeed = OptionalLong.empty();
@@ -137,6 +139,18 @@ final class ModelState
         {
             book.take(bookOf(instrumentId));
             books.put(instrumentId, book);
+        });
+    }
+
+    /** Takes the public trades of each market for which the other state has earlier ones. */
+    void takeTrades(final ModelState other)
+    {
+        other.books.forEach((instrumentId, book) ->
+        {
+            if (book.lastTradeId() >= 0)
+            {
+                bookOf(instrumentId).takeTrades(book);
+            }
         });
     }
 

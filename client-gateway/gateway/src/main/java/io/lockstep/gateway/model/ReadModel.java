@@ -1,5 +1,6 @@
 package io.lockstep.gateway.model;
 
+import io.lockstep.gateway.model.history.HistoryGap;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.model.keys.SealedKeys;
 import io.lockstep.gateway.model.order.MassCancelCollector;
@@ -49,6 +50,39 @@ public final class ReadModel
     {
         state = new ModelState(maxClosedOrders, maxTrades);
         applier = new EventApplier(state);
+    }
+
+    /**
+     * Returns a model that collects the public trades after an event, for {@link #takeTrades}. Nothing else of it is
+     * valid.
+     *
+     * @param gap that of the model which will take them.
+     */
+    public static ReadModel ofTrades(final long eventSeq, final HistoryGap gap, final ReferenceData referenceData)
+    {
+        final ReadModel model = new ReadModel();
+        model.state.eventSeq = eventSeq;
+        model.state.missing = gap;
+        model.state.referenceData = referenceData;
+        model.applyOnlyTrades();
+        return model;
+    }
+
+    /** For a model of {@link #ofTrades} that was loaded from a file. */
+    public void applyOnlyTrades()
+    {
+        state.hasOnlyTrades = true;
+    }
+
+    public boolean hasOnlyTrades()
+    {
+        return state.hasOnlyTrades;
+    }
+
+    /** Takes over the trades, statistics and candles of a model of {@link #ofTrades} that is at the same event. */
+    public void takeTrades(final ReadModel other)
+    {
+        state.takeTrades(other.state);
     }
 
     /** Sets the listener for all later changes. It is called on the model's thread. */
@@ -324,6 +358,12 @@ public final class ReadModel
     public long restoredEventSeq()
     {
         return state.restoredEventSeq;
+    }
+
+    /** Null unless {@link #isHistoryMissing}. */
+    public HistoryGap historyGap()
+    {
+        return state.missing;
     }
 
     /** Whether the model was built from a node snapshot, and so lacks earlier trades and closed orders. */

@@ -4,15 +4,20 @@ import io.aeron.exceptions.AeronException;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.client.event.EventType;
+import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.model.ModelText;
 import io.lockstep.gateway.model.ModelWriter;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
+import io.lockstep.gateway.model.candle.TradeSummary;
 import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.gateway.report.ReportId;
 import io.lockstep.gateway.report.ReportRecorder;
 import io.lockstep.gateway.report.ReportStore;
+import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.ReplayStatus;
@@ -28,10 +33,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -58,17 +66,26 @@ class RestoringEventFeedTest
     private Set<ReplayStatus> replays;
     private boolean hasSnapshot;
     private long maxHeapBytes = Long.MAX_VALUE;
-    private long firstRecorded = 1;
+    private volatile long firstRecorded = 1;
     private long lastRecorded = EXCHANGE.eventCount();
     /** Whether the events before the snapshot cannot be read until the gateway's model has all later ones. */
     private boolean isPastFailing;
     private volatile int pastFailureCount;
+    private BackfillWindow window;
+    /** A tail that starts before this event delivers none after it. The run ends once one has got there. */
+    private long stallEventSeq = Long.MAX_VALUE;
+    private volatile boolean hasStalled;
+    /** Called in each duty cycle. The run goes on while it returns true. */
+    private Predicate<ModelUpdater> goesOn = (feed) -> false;
+    private long nowNs = 1;
+    private final AtomicLong readCount = new AtomicLong();
 
     /** The events of the exchange, up to one. */
     private final class Tail implements EventFeed
     {
         private final EventHandler handler;
         private final boolean isOfThisExchange;
+        private final long lastEventSeq;
         private long eventSeq;
         private long position;
 
@@ -77,6 +94,7 @@ class RestoringEventFeedTest
             this.handler = handler;
             this.eventSeq = checkpoint.eventSeq();
             this.position = checkpoint.position();
+            this.lastEventSeq = eventSeq < stallEventSeq ? Math.min(stallEventSeq, lastRecorded) : lastRecorded;
             this.isOfThisExchange = checkpoint.isStart() || eventSeq > lastRecorded ||
                 checkpoint.chainHash() == hash(eventSeq);
         }
@@ -90,7 +108,7 @@ class RestoringEventFeedTest
                 throw new TailHaltedException("no node can go on after event " + eventSeq);
             }
             // The first failure shows that the agent's thread has taken over the backfill.
-            while (polled < eventLimit && eventSeq < lastRecorded && (!isPastFailing || pastFailureCount > 0))
+            while (polled < eventLimit && eventSeq < lastEventSeq && (!isPastFailing || pastFailureCount > 0))
             {
                 final UnsafeBuffer event = exchange.event(eventSeq + 1);
                 final long endPosition = EventStream.positionAfter(position, event.capacity());
@@ -98,6 +116,11 @@ class RestoringEventFeedTest
                 eventSeq++;
                 position = endPosition;
                 polled++;
+            }
+            readCount.addAndGet(polled);
+            if (eventSeq == stallEventSeq)
+            {
+                hasStalled = true;
             }
             return polled;
         }
@@ -125,13 +148,16 @@ class RestoringEventFeedTest
     private ReadModel run(final long maxEventsToRead)
     {
         beginnings.clear();
+        readCount.set(0);
+        hasStalled = false;
         final Path file = directory.resolve("model");
         final ModelUpdater feed = new ModelUpdater();
         final ReportStore store = new ReportStore(
             new ReportStore.Settings(directory.resolve("reports"), 1, Long.MAX_VALUE, 10_000_000), () -> 1, () -> 1);
         final EventRecorder recorder = ReportRecorder.of(store);
         final RestoringEventFeed events = new RestoringEventFeed(
-            feed, new ModelLoader(file, (minEventSeq, stop) -> snapshot(minEventSeq), maxEventsToRead, maxHeapBytes),
+            feed,
+            new ModelLoader(file, (minEventSeq, stop) -> snapshot(minEventSeq), maxEventsToRead, maxHeapBytes, window),
             new ModelSaver(file, recorder), recorder,
             (checkpoint, handler) ->
             {
@@ -144,13 +170,13 @@ class RestoringEventFeedTest
                 return new Tail(checkpoint, handler);
             });
         feed.attach(events);
-        while (!feed.hasCaughtUp() || events.isReadingHistory())
+        while (!feed.hasCaughtUp() || goesOn.test(feed) || events.isReadingHistory() && !hasStalled)
         {
             if (0 == feed.poll())
             {
                 Thread.onSpinWait();
             }
-            feed.track(1, lastRecorded, true);
+            feed.track(nowNs, lastRecorded, true);
             assertEquals(null, feed.fault());
         }
         feed.close();
@@ -285,7 +311,166 @@ class RestoringEventFeedTest
         firstRecorded = snapshot(0).eventSeq() + 1;
         assertTrue(run(10).isHistoryMissing());
         assertTrue(run(exchange.eventCount()).isHistoryMissing());
-        assertEquals(List.of(exchange.eventCount() - 1L), beginnings);
+        assertEquals(List.of(exchange.eventCount() - 1L, 0L), beginnings);
+    }
+
+    @Test
+    void shouldRetryUntilTheNodesHaveFetchedTheirOlderEvents()
+    {
+        hasSnapshot = true;
+        firstRecorded = snapshot(0).eventSeq() + 1;
+        goesOn = (feed) ->
+        {
+            nowNs += BackfillPlanner.FIRST_RETRY_NS;
+            firstRecorded = beginnings.size() > 2 ? 1 : firstRecorded;
+            return feed.model().isHistoryMissing();
+        };
+
+        assertWhole(run(10));
+    }
+
+    @Test
+    void shouldSaveItsModelDuringTheBackfillAndResumeAfterARestart()
+    {
+        hasSnapshot = true;
+        final long stalledAt = commandEndBefore(snapshot(0).eventSeq() / 2);
+        stallEventSeq = stalledAt;
+        goesOn = (feed) ->
+        {
+            nowNs += ModelSaver.INTERVAL_NS;
+            return Files.notExists(directory.resolve("model"));
+        };
+        assertTrue(run(10).isHistoryMissing());
+
+        stallEventSeq = Long.MAX_VALUE;
+        assertWhole(run(10));
+        assertEquals(List.of(exchange.eventCount() - 1L, stalledAt - 1), beginnings);
+        assertFalse(Files.exists(directory.resolve("model" + BackfillPlanner.SUFFIX)));
+        assertWhole(run(10));
+        assertEquals(1, readCount.get());
+    }
+
+    /** {@link #run} fails if replays are unavailable at its end. */
+    @Test
+    void shouldServeReplaysBeforeTheBackfillEndsAfterARestartFromANewerSnapshot()
+    {
+        hasSnapshot = true;
+        exchange = new RandomExchange(SEED, COMMANDS, COMMANDS / 4);
+        stallEventSeq = commandEndBefore(snapshot(0).eventSeq() / 2);
+        final long saved = runUntil(snapshot(0).eventSeq() + 100);
+
+        exchange = EXCHANGE;
+        final long stalledAt = stallEventSeq;
+        stallEventSeq = commandEndBefore(stalledAt + 50);
+        run(10);
+
+        assertEquals(List.of(snapshot(0).eventSeq(), saved - 1, stalledAt - 1), beginnings);
+    }
+
+    @Test
+    void shouldReadOnlyTheTradesOfTheWindowAndResumeThem()
+    {
+        hasSnapshot = true;
+        final long gapEventSeq = snapshot(0).eventSeq();
+        final long first = gapEventSeq / 3;
+        window = windowAt(first, false);
+        final long stalledAt = commandEndBefore(2 * first);
+        stallEventSeq = stalledAt;
+        run(10);
+        assertEquals(List.of(gapEventSeq, first), beginnings);
+
+        stallEventSeq = Long.MAX_VALUE;
+        final ReadModel model = run(10);
+        assertEquals(List.of(exchange.eventCount() - 1L, stalledAt - 1), beginnings);
+        assertTradesAfter(first, model);
+        assertTradesAfter(first, run(10));
+        assertEquals(1, readCount.get());
+    }
+
+    @Test
+    void shouldReadTheRestOfTheWindowOnceTheNodesHaveIt()
+    {
+        hasSnapshot = true;
+        final long gapEventSeq = snapshot(0).eventSeq();
+        window = windowAt(gapEventSeq - 100, true);
+        run(10);
+        window = windowAt(gapEventSeq / 3, false);
+
+        assertTradesAfter(gapEventSeq / 3, run(10));
+    }
+
+    @Test
+    void shouldBackfillAllOfAnExchangeThatIsYoungerThanTheWindow()
+    {
+        hasSnapshot = true;
+        window = new BackfillWindow(0, (timeNs, isStopped) -> new BackfillWindow.Start(Checkpoint.START, false));
+        assertWhole(run(10));
+    }
+
+    @Test
+    void shouldNotContinueAFileThatIsOlderThanTheReportsRetention()
+    {
+        runUntil(exchange.eventCount() / 5);
+        hasSnapshot = true;
+        final long gapEventSeq = snapshot(0).eventSeq();
+        window = new BackfillWindow(-BackfillWindow.LENGTH_NS, windowAt(gapEventSeq - 100, false).locator());
+        run(10);
+        assertEquals(List.of(gapEventSeq, gapEventSeq - 100), beginnings);
+    }
+
+    private BackfillWindow windowAt(final long eventSeq, final boolean isClipped)
+    {
+        long position = 0;
+        for (long seq = 1; seq <= eventSeq; seq++)
+        {
+            position = EventStream.positionAfter(position, exchange.event(seq).capacity());
+        }
+        final Checkpoint checkpoint = new Checkpoint(eventSeq, position, hash(eventSeq));
+        return new BackfillWindow(0, (timeNs, isStopped) -> new BackfillWindow.Start(checkpoint, isClipped));
+    }
+
+    private long commandEndBefore(final long eventSeq)
+    {
+        return exchange.isLastOfCommand(eventSeq) ? eventSeq : commandEndBefore(eventSeq - 1);
+    }
+
+    /** Each market has the latest trades of a full replay, and some have more than the snapshot alone yields. */
+    private void assertTradesAfter(final long windowEventSeq, final ReadModel model)
+    {
+        final ReadModel whole = new ReadModel();
+        final SnapshotModelBuilder snapshot = snapshot(0);
+        final ReadModel unfilled = snapshot.model();
+        final Map<Integer, Long> firstMs = new HashMap<>();
+        final EventView view = new EventView();
+        for (long seq = 1; seq <= lastRecorded; seq++)
+        {
+            whole.apply(exchange.event(seq), 0);
+            if (seq > unfilled.eventSeq())
+            {
+                unfilled.apply(exchange.event(seq), 0);
+            }
+            else if (seq > windowEventSeq && EventType.TRADE == view.wrap(exchange.event(seq), 0).type())
+            {
+                firstMs.putIfAbsent(view.trade().instrumentId(), whole.clusterTimeNs() / 1_000_000);
+            }
+        }
+        assertEquals(ModelText.present(whole), ModelText.present(model));
+        int gained = 0;
+        for (final Instrument instrument : whole.referenceData().instruments())
+        {
+            final int id = instrument.instrumentId();
+            final List<TradeView> known = unfilled.book(id).trades(Integer.MAX_VALUE);
+            final List<TradeView> expected = whole.book(id).trades(Integer.MAX_VALUE).stream().filter((trade) ->
+                known.contains(trade) || trade.timeNs() / 1_000_000 > firstMs.getOrDefault(id, Long.MAX_VALUE))
+                .toList();
+            assertEquals(expected, model.book(id).trades(Integer.MAX_VALUE), "seed " + SEED);
+            assertEquals(whole.book(id).lastPrice(), model.book(id).candles().lastPrice());
+            final TradeSummary day = model.book(id).lastDay(whole.clusterTimeNs() / 1_000_000);
+            assertEquals(expected.stream().filter((trade) -> trade.timeNs() / 1_000_000 >= day.openTimeMs()).count(),
+                day.count());
+            gained += expected.size() - known.size();
+        }
+        assertTrue(gained > 0, "seed " + SEED);
     }
 
     @Test

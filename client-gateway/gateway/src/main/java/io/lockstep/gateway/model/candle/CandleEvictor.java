@@ -66,6 +66,12 @@ public final class CandleEvictor
         count -= evicted;
     }
 
+    void take(final CandleSeries series, final CandleSeries other)
+    {
+        count += other.size() - series.size();
+        series.take(other);
+    }
+
     public void image(final ModelSerializer image, final CandleSeries series)
     {
         count -= series.size();

@@ -157,6 +157,14 @@ final class CandleSeries
         previousPrice = image.value(previousPrice);
     }
 
+    void take(final CandleSeries other)
+    {
+        candles.clear();
+        candles.addAll(other.candles);
+        keptFromMs = other.keptFromMs;
+        previousPrice = other.previousPrice;
+    }
+
     /** Marks the candles up to and including the one at {@code timeMs} as unavailable. */
     void markMissing(final long timeMs, final long price)
     {

@@ -213,6 +213,17 @@ public final class Candles
         lastTradeMs = image.value(lastTradeMs);
     }
 
+    /** Takes over candles of another pool, which must not be used afterwards. */
+    public void take(final Candles other)
+    {
+        for (int i = 0; i < lengths.size(); i++)
+        {
+            pool.take(lengths.get(i), other.lengths.get(i));
+        }
+        firstTradeMs = other.firstTradeMs;
+        lastTradeMs = other.lastTradeMs;
+    }
+
     /** Marks the trades up to and including {@code last} as unavailable. */
     public void markMissing(final TradeView last)
     {

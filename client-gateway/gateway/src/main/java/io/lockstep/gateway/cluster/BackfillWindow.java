@@ -1,0 +1,31 @@
+package io.lockstep.gateway.cluster;
+
+import io.lockstep.client.Checkpoint;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Bounds a backfill, so that its cost does not grow with the exchange's age. */
+record BackfillWindow(long reportRetentionNs, Locator locator)
+{
+    private static final long MARGIN_NS = TimeUnit.HOURS.toNanos(1);
+    /** Covers the 24-hour statistics. A market's first trade in the window only supplies its previous price. */
+    static final long LENGTH_NS = TimeUnit.DAYS.toNanos(1) + MARGIN_NS;
+
+    /** @param isClipped whether the node lacks the events at the wanted time, so that this start is later. */
+    record Start(Checkpoint checkpoint, boolean isClipped)
+    {
+    }
+
+    interface Locator
+    {
+        /** As {@link EventLocator#locate}. */
+        Start locate(long timeNs, BooleanSupplier isStopped);
+    }
+
+    /** Whether reports from before an outage of this length can still be replayed. */
+    boolean coversOutage(final long outageNs)
+    {
+        return outageNs <= reportRetentionNs + MARGIN_NS;
+    }
+}

@@ -1,0 +1,145 @@
+package io.lockstep.gateway.cluster;
+
+import io.aeron.Subscription;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.TimeoutException;
+import io.aeron.logbuffer.FragmentHandler;
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.event.EventView;
+import io.lockstep.gateway.cluster.BackfillWindow.Start;
+import io.lockstep.sbe.EventChain;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.event.EventHeaderDecoder;
+import io.lockstep.util.Recording;
+import org.agrona.collections.MutableReference;
+
+import java.nio.ByteOrder;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+
+import static io.lockstep.sbe.EventStream.TERM_LENGTH;
+
+/**
+ * Finds a time in a node's recording of events, by a binary search over the first events of its terms. Calls block.
+ */
+final class EventLocator
+{
+    private static final int REPLAY_STREAM_ID = EventStream.STREAM_ID + 1;
+    /** The search ends once it adds at most this fraction to the events after the time. */
+    private static final int TOLERANCE_DIVISOR = 16;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long POLL_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Each replay holds a log buffer of the node for some seconds after its end. */
+    private static final long PROBE_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final SnapshotFetcher nodes;
+    private final String responseHost;
+
+    /** The first event of a term. */
+    record Probe(Checkpoint after, long timeNs)
+    {
+    }
+
+    EventLocator(final SnapshotFetcher nodes, final String responseHost)
+    {
+        this.nodes = nodes;
+        this.responseHost = responseHost;
+    }
+
+    /** A start shortly before a cluster time, or else the node's oldest. Null once it is stopped. */
+    Start locate(final long timeNs, final BooleanSupplier isStopped)
+    {
+        // All nodes have the same events at the same positions, so the search continues after a failure.
+        final Map<Long, Probe> probes = new HashMap<>();
+        return nodes.ask("locate an event", isStopped, (archive) ->
+        {
+            final Recording events = Recording.list(archive, "alias=" + EventStream.ALIAS, EventStream.STREAM_ID)
+                .stream().filter(Recording::isActive).max(Comparator.comparingLong(Recording::id))
+                .orElseThrow(() -> new AeronException("it records no events"));
+            final long firstTerm = (events.startPosition() + TERM_LENGTH - 1) / TERM_LENGTH;
+            final long endPosition = archive.getRecordingPosition(events.id());
+            if (endPosition <= events.startPosition())
+            {
+                throw new AeronException("it has no event yet");
+            }
+            final LongFunction<Probe> probe = (term) -> probes.computeIfAbsent(term, (key) ->
+                read(archive, events.id(), Math.max(events.startPosition(), term * TERM_LENGTH), endPosition));
+            final long lastTerm = (endPosition - 1) / TERM_LENGTH;
+            return search(Math.min(firstTerm, lastTerm), lastTerm, timeNs, probe);
+        });
+    }
+
+    static Start search(final long firstTerm, final long lastTerm, final long timeNs, final LongFunction<Probe> probes)
+    {
+        final Probe oldest = probes.apply(firstTerm);
+        final boolean isClipped = oldest.timeNs() > timeNs;
+        Probe found = oldest;
+        long low = firstTerm;
+        long high = isClipped ? low : lastTerm + 1;
+        while (high - low > Math.max(1, (lastTerm - high) / TOLERANCE_DIVISOR))
+        {
+            final long middle = (low + high) >>> 1;
+            final Probe probe = probes.apply(middle);
+            if (probe.timeNs() <= timeNs)
+            {
+                low = middle;
+                found = probe;
+            }
+            else
+            {
+                high = middle;
+            }
+        }
+        return 1 == found.after().eventSeq() ? new Start(Checkpoint.START, false) : new Start(found.after(), isClipped);
+    }
+
+    Probe read(final AeronArchive archive, final long recordingId, final long position, final long endPosition)
+    {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        final MutableReference<Probe> probe = new MutableReference<>();
+        try (Subscription subscription = archive.context().aeron().addSubscription(
+            "aeron:udp?endpoint=" + responseHost + ":0|rejoin=false", REPLAY_STREAM_ID))
+        {
+            while (null == subscription.tryResolveChannelEndpointPort())
+            {
+                pause(deadlineNs);
+            }
+            final int sessionId = (int)archive.startReplay(
+                recordingId, position, Math.min(EventStream.MTU_LENGTH, endPosition - position),
+                subscription.tryResolveChannelEndpointPort(), REPLAY_STREAM_ID);
+            final FragmentHandler handler = (buffer, offset, length, frame) ->
+            {
+                if (sessionId == frame.sessionId())
+                {
+                    final EventHeaderDecoder header = new EventView().wrap(buffer, offset).header();
+                    final long hash = buffer.getLong(offset + length - EventChain.HASH_LENGTH, ByteOrder.LITTLE_ENDIAN);
+                    probe.set(new Probe(new Checkpoint(header.eventSeq(), frame.position(), hash),
+                        header.clusterTimeNs()));
+                }
+            };
+            while (null == probe.get())
+            {
+                subscription.poll(handler, 1);
+                archive.checkForErrorResponse();
+                pause(deadlineNs);
+            }
+        }
+        LockSupport.parkNanos(PROBE_PAUSE_NS);
+        return probe.get();
+    }
+
+    private static void pause(final long deadlineNs)
+    {
+        if (Thread.currentThread().isInterrupted() || deadlineNs - System.nanoTime() < 0)
+        {
+            throw new TimeoutException("the replay of an event timed out");
+        }
+        LockSupport.parkNanos(POLL_PAUSE_NS);
+    }
+}
