@@ -159,6 +159,14 @@ alerts:
   meaning: Missing or corrupt data in a store would go unnoticed.
   action: Find out why the scheduler does not run it, or why it does not finish.
 
+- name: LockstepVerifyMissing
+  severity: warning
+  for: 30m
+  expr: absent(lockstep_verify_time_seconds) and on() min(lockstep_node_trial) == 0
+  summary: No run of verify is reported.
+  meaning: It has never finished, or the bridge that serves its metrics is down. Missing or corrupt data in a store would go unnoticed.
+  action: Run "systemctl start lockstep-verify" on the first bridge's host, and enable lockstep-verify.timer.
+
 - name: LockstepExchangeClosed
   severity: warning
   for: 0m
@@ -174,6 +182,14 @@ alerts:
   summary: The last backup is {{ $value | humanizeDuration }} old.
   meaning: If all nodes lose their disks now, all data since that backup is lost.
   action: Read "journalctl -u lockstep-backup". Check that the backup directory has free space.
+
+- name: LockstepBackupMissing
+  severity: warning
+  for: 30m
+  expr: absent(lockstep_backup_time_seconds) and on() min(lockstep_node_trial) == 0
+  summary: No backup is reported.
+  meaning: None has ever succeeded, or the node that serves its metrics is down. If all nodes lose their disks now, all data may be lost.
+  action: Run "systemctl start lockstep-backup" on the first node's host, and schedule it as docs/operating/backup.md describes.
 
 - name: LockstepFeedSilent
   severity: warning

@@ -39,6 +39,7 @@ healthy:
   lockstep_bridge_stored_events_total{instance="b",sink="cql"}: 0+15000x400
   lockstep_bridge_state{instance="b",part="kafka"}: '0x400'
   lockstep_bridge_operations_stalled_seconds{instance="b"}: '0x400'
+  lockstep_node_trial{instance="n0"}: '0x400'
   lockstep_verify_ok{instance="b"}: 1x400
   lockstep_verify_time_seconds{instance="b"}: '0x400'
   lockstep_backup_time_seconds{instance="n0"}: '0x400'
@@ -115,6 +116,14 @@ cases:
   series: {'lockstep_verify_time_seconds{instance="b"}': -200000x400}
 - alert: LockstepExchangeClosed
   series: {'lockstep_exchange_closed{instance="n0"}': 2x400}
+- alert: LockstepVerifyMissing
+  series: {'lockstep_verify_time_seconds{instance="b"}': _x400}
+- alert: LockstepBackupMissing
+  series: {'lockstep_backup_time_seconds{instance="n0"}': _x400}
+- series:
+    'lockstep_node_trial{instance="n0"}': 1x400
+    'lockstep_verify_time_seconds{instance="b"}': _x400
+    'lockstep_backup_time_seconds{instance="n0"}': _x400
 - alert: LockstepBackupOld
   series: {'lockstep_backup_time_seconds{instance="n0"}': -200000x400}
 - alert: LockstepSinkRetrying

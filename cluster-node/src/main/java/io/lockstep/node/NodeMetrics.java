@@ -7,6 +7,7 @@ import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
+import io.lockstep.metrics.ScheduledJob;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.metrics.UnsafeDefaultsMetric;
 import io.lockstep.node.integrity.IntegrityStatus;
@@ -41,6 +42,8 @@ final class NodeMetrics
 
     private static final Metric READY = LIST.gauge("lockstep_ready", "1 when the process can do its work.");
     private static final Metric NODE_ID = LIST.gauge("lockstep_node_id", "The node's id in the cluster.");
+    private static final Metric TRIAL = LIST.gauge(
+        "lockstep_node_trial", "1 if the node listens on loopback. No backup and no verify is then expected.");
     private static final Metric FEATURE_LEVEL =
         LIST.gauge("lockstep_feature_level", "The feature level that the node has applied.");
     private static final Metric FENCED = LIST.gauge(
@@ -140,6 +143,7 @@ final class NodeMetrics
     private final ProcessMetrics process;
     private final long snapshotIntervalSeconds;
     private final int nodeId;
+    private final Path dataDir;
     private final boolean isTrial;
     private final boolean hasExampleTraders;
     private final boolean createsCluster;
@@ -155,6 +159,7 @@ final class NodeMetrics
         this.buffers = buffers;
         this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.nodeId = configuration.nodeId();
+        this.dataDir = configuration.dataDir();
         // On loopback the exchange is a trial, which the manual's examples use.
         this.isTrial = LOOPBACK.matcher(configuration.self().host()).matches();
         this.hasExampleTraders = !isTrial && Principals.read(configuration.principalsFile()).hasExampleTraders();
@@ -178,6 +183,7 @@ final class NodeMetrics
         final Scrape scrape = integrity.addTo(new Scrape(LIST));
         scrape.add(READY, isReady);
         scrape.add(NODE_ID, nodeId);
+        scrape.add(TRIAL, isTrial);
         scrape.add(CLOSED, status.closure().code());
         scrape.add(FENCED, status.isFenced());
         scrape.add(UNCONFIRMED_HOLDS, status.unconfirmedHoldCount());
@@ -215,7 +221,7 @@ final class NodeMetrics
         scrape.add(ERRORS, status.errorCount());
         process.addTo(scrape);
         aeronCounters.addTo(scrape);
-        return scrape.text();
+        return scrape.text() + ScheduledJob.BACKUP.textBeside(dataDir);
     }
 
     private void addDefaults(final Scrape scrape)
@@ -227,6 +233,7 @@ final class NodeMetrics
             scrape, ChangedDefault.FEATURE_LEVEL, hasRun && level < FeatureLevel.LATEST, Long.toString(level));
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.EXAMPLE_TRADERS, hasExampleTraders);
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.CLUSTER_CREATION, hasRun && createsCluster);
+        UnsafeDefaultsMetric.add(scrape, ChangedDefault.EVENT_ARCHIVE, !isTrial && null == archive);
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.MESSAGE_LIMIT,
             hasRun && !isTrial && MessageLimit.UNLIMITED == status.issuedPrincipals().activities().limitOfAll());
     }

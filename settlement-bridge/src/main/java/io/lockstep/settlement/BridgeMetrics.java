@@ -5,6 +5,7 @@ import io.lockstep.metrics.AeronMetrics;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.ProcessMetrics;
+import io.lockstep.metrics.ScheduledJob;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.metrics.UnsafeDefaultsMetric;
 import io.lockstep.settings.ChangedDefault;
@@ -16,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The bridge's Prometheus metrics. A scrape reads only volatile fields, on the caller's thread. */
+/** The bridge's Prometheus metrics. A scrape reads volatile fields and one small file, on the caller's thread. */
 final class BridgeMetrics
 {
     static final MetricList LIST = new MetricList();
@@ -54,6 +55,7 @@ final class BridgeMetrics
         LIST.addAll(UnsafeDefaultsMetric.all()).addAll(ProcessMetrics.all()).addAll(AeronMetrics.ofDriver());
     }
 
+    private final Path journalDir;
     private final JournalingAgent tail;
     private final List<SinkRunner> sinks;
     private final AckSender acks;
@@ -74,6 +76,7 @@ final class BridgeMetrics
         final AckSender acks,
         final OperationsAgent operations)
     {
+        this.journalDir = journalDir;
         this.tail = tail;
         this.sinks = sinks;
         this.acks = acks;
@@ -137,6 +140,6 @@ final class BridgeMetrics
         {
             AeronMetrics.add(counters, scrape);
         }
-        return scrape.text();
+        return scrape.text() + ScheduledJob.VERIFY.textBeside(journalDir);
     }
 }

@@ -73,6 +73,9 @@ public enum ChangedDefault
     BACKGROUND_SEED("seed.history.in.background", "standby", V0_8, "false", "true",
         "a new standby can be promoted only after it has copied all events",
         "A ready standby may still lack older events. Release 0.7.0 rejects the key"),
+    EVENT_ARCHIVE("event.archive", "", V0_8, "none", "a folder",
+        "the events fill the nodes' disks, or their retention deletes the only copy",
+        "[Set one up](archive.md#set-it-up)"),
     CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
         "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback");

@@ -40,6 +40,7 @@ public final class DefaultsReport
 
     private final Map<InForce, List<String>> processesByDefault = new LinkedHashMap<>();
     private final List<String> unchecked = new ArrayList<>();
+    private final Map<String, String> pages = new LinkedHashMap<>();
     private final OptionalLong featureLevel;
     private boolean hasAnswer;
 
@@ -54,7 +55,8 @@ public final class DefaultsReport
             if (process.wanted() && REPORTERS.stream().anyMatch(process.name()::startsWith))
             {
                 hasAnswer |= !process.page().isEmpty();
-                UnsafeDefaultsMetric.parse(process.page().isEmpty() ? "" : metrics.apply(process))
+                pages.put(process.name(), process.page().isEmpty() ? "" : metrics.apply(process));
+                UnsafeDefaultsMetric.parse(pages.get(process.name()))
                     .ifPresentOrElse((values) -> add(process.name(), values), () -> unchecked.add(process.name()));
             }
         }
@@ -67,6 +69,12 @@ public final class DefaultsReport
             cluster.stream().filter((process) -> process.name().equals(entry.name())).map(ClusterProcess::uri)
             .findFirst().orElse(URI.create("http://127.0.0.1:" + entry.port())),
             "/metrics", UnverifiedTls::apply).body());
+    }
+
+    /** It comes from the same metrics. */
+    public JobsReport jobs()
+    {
+        return new JobsReport(pages);
     }
 
     private void add(final String process, final Map<String, String> values)

@@ -71,6 +71,8 @@ final class Causes
                 "LockstepVerifyOld"),
             cause("the last backup was made three days ago", this::forgetBackups, () -> verify.backUp(exchange),
                 "LockstepBackupOld"),
+            cause("an installation has never run a backup or verify", () -> verify.forget(),
+                () -> verify.runBoth(exchange), "LockstepBackupMissing", "LockstepVerifyMissing"),
             cause("an operator closes the exchange",
                 () -> administer((commands) -> commands.closeExchange(ClosureReason.OPERATOR, 0)),
                 () -> administer(ExchangeCommands::openExchange), "LockstepExchangeClosed"),

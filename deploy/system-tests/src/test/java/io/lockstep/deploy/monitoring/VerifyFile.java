@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ final class VerifyFile implements AutoCloseable
 {
     private final Path file;
     private final HttpServer server;
+    private volatile boolean isInstallation;
 
     VerifyFile(final Path file)
     {
@@ -39,6 +41,8 @@ final class VerifyFile implements AutoCloseable
             {
                 all.write(Files.exists(each) ? Files.readAllBytes(each) : new byte[0]);
             }
+            // The test's nodes listen on loopback, so none of them reports an installation.
+            all.write((isInstallation ? "lockstep_node_trial 0\n" : "").getBytes(StandardCharsets.US_ASCII));
             final byte[] text = all.toByteArray();
             request.sendResponseHeaders(200, 0 == text.length ? -1 : text.length);
             request.getResponseBody().write(text);
@@ -72,6 +76,20 @@ final class VerifyFile implements AutoCloseable
         {
             throw new AssertionError("no backup was made: " + code);
         }
+    }
+
+    /** As on an installation on which neither job has run. */
+    void forget() throws IOException
+    {
+        Files.deleteIfExists(file);
+        Files.deleteIfExists(backupFile());
+        isInstallation = true;
+    }
+
+    void runBoth(final FaultyExchange exchange)
+    {
+        run(exchange);
+        backUp(exchange);
     }
 
     private Path backupFile()

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ public final class StatusCommand extends InstanceCommand
             all.put("dir", (null == host ? instance.dir() : host.settingsDir()).toString());
             all.putAll(status.toMap());
             all.putAll(defaults.toMap());
+            all.putAll(defaults.jobs().toMap());
             if (OwnStores.of(instance).isAny())
             {
                 all.put("stores", OwnStores.of(instance).settings());
@@ -64,6 +66,7 @@ public final class StatusCommand extends InstanceCommand
             OwnStores.of(instance).describe().forEach((store) -> out.println("uses " + store));
             printFeeds(status, out);
             printStandby(status, out);
+            defaults.jobs().print(out, Instant.now());
             defaults.print(out);
             if (null != host && !host.isDescribed())
             {

@@ -60,7 +60,7 @@ class DebCheck
         data.assertRunsFrom("/usr/share/lockstep");
         final List<String> units = data.paths("/usr/lib/systemd/system/lockstep-").stream()
             .filter((path) -> path.endsWith(".service") && !FIREWALL.equals(path)).toList();
-        assertEquals(6, units.size(), units.toString());
+        assertEquals(7, units.size(), units.toString());
         for (final String unit : units)
         {
             final Matcher start = EXEC_START.matcher(data.text(unit));
