@@ -30,6 +30,7 @@ class ClusterCommandsTest
     private static final String AGAIN = "cluster init --dir DIR/x ";
     private static final String TLS = "--set gateway.http.tls.certificate.file=/etc/lockstep/chain.pem " +
         "--set gateway.http.tls.key.file=/etc/lockstep/key.pem";
+    private static final String LATEST = " --defaults 0.8 --event-archive /mnt/events --backup-to s3://venue/daily ";
     private static final String FILE = "x/cluster.properties";
 
     @TempDir
@@ -40,6 +41,11 @@ class ClusterCommandsTest
         VALID + "--replication 0 | --replication: must be from 1",
         VALID + "--operator nobody | --operator: must be an IPv4",
         VALID + "--feed f=127.0.0.1 | cannot reach",
+        VALID + "--defaults 0.8 | --event-archive, --backup-to: required with --defaults 0.8",
+        VALID + "--defaults 0.8 --event-archive none | --backup-to: required",
+        VALID + "--event-archive s3://venue/events | --event-archive: must be none, or an absolute folder",
+        VALID + "--backup-to backups | --backup-to: must be none, s3://BUCKET/PREFIX, or",
+        VALID + "--backup-to /home/backups | --backup-to: must be outside /home",
         VALID + "--set node=1 | --set: must be",
         VALID + "--package DIR/text.deb | is not a complete Debian package",
         VALID + "--package DIR/nosuch.deb | there is no such file",
@@ -85,7 +91,7 @@ class ClusterCommandsTest
     @Test
     void shouldKeepWhatARepeatedRunOmits() throws IOException
     {
-        run(0, VALID + TLS + " --defaults 0.8 --fix --wireguard --replication 2 --feed f=192.0.2.40 " +
+        run(0, VALID + TLS + LATEST + "--fix --wireguard --replication 2 --feed f=192.0.2.40 " +
             "--monitor 192.0.2.7");
         final String before = description();
 
@@ -160,7 +166,7 @@ class ClusterCommandsTest
     @Test
     void shouldOnlyExtendTheListsOfAnExchangeWithTheLatestDefaults() throws IOException
     {
-        run(0, VALID + "--defaults 0.8 --client 192.0.2.7");
+        run(0, VALID + LATEST + "--client 192.0.2.7");
 
         final String output = run(0, VALID + "--client 192.0.2.8");
 

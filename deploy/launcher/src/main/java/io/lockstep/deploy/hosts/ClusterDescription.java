@@ -24,6 +24,11 @@ public final class ClusterDescription
     static final String ADOPTED = "adopted";
     static final String PACKAGE = "package";
     static final String SPARED_UDP = "spare-udp";
+    static final String EVENT_ARCHIVE = "event-archive";
+    /** A description with this key also schedules {@code verify}. */
+    static final String BACKUP_TO = "backup-to";
+    /** The value of those two keys with which the operator does without. */
+    static final String NONE = "none";
     /** Only read. The tunnel addresses are written in its place. */
     static final String WIREGUARD = "wireguard";
     /** Key prefixes, which a host's name, a role or an audience follows. */
@@ -126,6 +131,12 @@ public final class ClusterDescription
     public Optional<Path> debianPackage()
     {
         return Optional.ofNullable(values.get(PACKAGE)).map(Path::of);
+    }
+
+    /** The value of {@link #EVENT_ARCHIVE} or {@link #BACKUP_TO}; empty if it is absent or {@link #NONE}. */
+    Optional<String> destination(final String key)
+    {
+        return Optional.ofNullable(values.get(key)).filter((value) -> !NONE.equals(value));
     }
 
     boolean hasFix()

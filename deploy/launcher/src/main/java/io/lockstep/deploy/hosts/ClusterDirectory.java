@@ -72,6 +72,7 @@ public final class ClusterDirectory
         if (!Files.isRegularFile(file()))
         {
             DescriptionMerger.requireWhole(options.given(), instance.dir() + " has no " + ClusterDescription.FILE);
+            DescriptionMerger.requireDestinations(options.given());
             if (!removals.isEmpty())
             {
                 throw new UsageFailure("--remove: " + instance.dir() + " has no " + ClusterDescription.FILE);
@@ -132,6 +133,7 @@ public final class ClusterDirectory
             checkOverrides(cluster, stored, role);
         }
         warnAboutLoopbackStores(cluster);
+        UpkeepInstaller.warnings(cluster).forEach(out);
         if (!rendered.values().isEmpty())
         {
             KeyChanges.between(rendered.values(), cluster.values()).forEach(changes);

@@ -33,6 +33,11 @@ public final class DescriptionBuilder
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,199})(?:=(.*))?");
     private static final Pattern SETTING = Pattern.compile("([a-z]+)\\.([a-z0-9.]+)=(.*)");
     private static final Pattern PORTS = Pattern.compile("([1-9]\\d{0,4})(?:-([1-9]\\d{0,4}))?");
+    /** It goes into unit files unquoted. */
+    private static final Pattern FOLDER = Pattern.compile("(/\\w[\\w.-]*)+/?");
+    /** The services' sandbox hides these. */
+    private static final Pattern HIDDEN_FOLDER = Pattern.compile("/(home|root|tmp|var/tmp|run/user)(/.*)?");
+    private static final Pattern BUCKET = Pattern.compile("s3://[a-z0-9][a-z0-9.-]{2,62}(/\\w[\\w.-]*)*/?");
     /** These differ from host to host, so one value cannot fit a role. */
     private static final Set<String> DERIVED_KEYS = Set.of(
         "node.id", "cluster.members", "cluster.ingress", "cluster.archives", "cluster.egress.host", "standby.host");
@@ -131,6 +136,39 @@ public final class DescriptionBuilder
             throw new UsageFailure("--" + key + ": must be HOST:PORT,HOST:PORT,..., not " + text);
         }
         return put(key, endpoints.stream().map(Endpoint::toString).toList());
+    }
+
+    /** @param folder null to leave the key as it is. */
+    public DescriptionBuilder eventArchive(final String folder)
+    {
+        return destination(ClusterDescription.EVENT_ARCHIVE, folder, "");
+    }
+
+    /** @param destination null to leave the key as it is. */
+    public DescriptionBuilder backupTo(final String destination)
+    {
+        return null != destination && BUCKET.matcher(destination).matches() ?
+            put(ClusterDescription.BACKUP_TO, List.of(destination)) :
+            destination(ClusterDescription.BACKUP_TO, destination, "s3://BUCKET/PREFIX, ");
+    }
+
+    private DescriptionBuilder destination(final String key, final String text, final String otherForms)
+    {
+        if (null == text)
+        {
+            return this;
+        }
+        if (!ClusterDescription.NONE.equals(text) && !FOLDER.matcher(text).matches())
+        {
+            throw new UsageFailure("--" + key + ": must be none, " + otherForms + "or an absolute folder of " +
+                "letters, digits, dots, dashes and underscores, not " + text);
+        }
+        if (HIDDEN_FOLDER.matcher(text).matches())
+        {
+            throw new UsageFailure("--" + key + ": must be outside /home, /root, /tmp, /var/tmp and /run/user, " +
+                "which the services cannot see, not " + text);
+        }
+        return put(key, List.of(text));
     }
 
     public DescriptionBuilder fix(final boolean isOn)

@@ -60,12 +60,25 @@ final class DescriptionMerger
         }
     }
 
+    /** From the defaults of 0.8 on, a new exchange does without an archive or backups only if it says so. */
+    static void requireDestinations(final Map<String, String> given)
+    {
+        final List<String> missing = Stream.of(ClusterDescription.EVENT_ARCHIVE, ClusterDescription.BACKUP_TO)
+            .filter((key) -> !given.containsKey(key)).map((key) -> "--" + key).toList();
+        if (!missing.isEmpty() && new DescriptionMerger(Map.of(), given).hasDefaultsOf08())
+        {
+            throw new UsageFailure(String.join(", ", missing) + ": required with --defaults " +
+                given.get(Defaults.KEY) + ". --event-archive names a folder that all hosts mount, and --backup-to a " +
+                "mounted folder or s3://BUCKET/PREFIX. The value none does without, which is unsafe");
+        }
+    }
+
     /** @param removals each {@code KEY}, or {@code KEY=ITEM} for one item of a list. */
     SortedMap<String, String> merge(final List<String> removals, final Consumer<String> out)
     {
         final boolean isOtherSite = isWhole && Collections.disjoint(nodesIn(values), nodesIn(given));
         removals.forEach(this::remove);
-        if (isWhole && !hasExplicitRemovals())
+        if (isWhole && !hasDefaultsOf08())
         {
             withdrawOmitted();
         }
@@ -88,7 +101,7 @@ final class DescriptionMerger
         return values;
     }
 
-    private boolean hasExplicitRemovals()
+    private boolean hasDefaultsOf08()
     {
         final Defaults defaults = Defaults.RULE.parse(
             given.getOrDefault(Defaults.KEY, values.getOrDefault(Defaults.KEY, Defaults.IMPLIED.toString())));

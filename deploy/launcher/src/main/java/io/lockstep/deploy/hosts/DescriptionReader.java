@@ -105,6 +105,8 @@ final class DescriptionReader
             case ClusterDescription.WIREGUARD -> builder.wireGuard(isTrue(value));
             case ClusterDescription.PACKAGE -> builder.debianPackage(file.resolveSibling(value));
             case ClusterDescription.SPARED_UDP -> builder.spareUdp(items(value));
+            case ClusterDescription.EVENT_ARCHIVE -> builder.eventArchive(value);
+            case ClusterDescription.BACKUP_TO -> builder.backupTo(value);
             case Defaults.KEY -> addDefaults(value);
             default -> addPrefixed(key, value);
         }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Installs a bundle, and brings the host's services in line with it. It records the digest of everything with which a
@@ -49,7 +50,7 @@ public final class HostJoiner
         this.state = HostFiles.properties(at(STATE));
     }
 
-    /** Installs the files, and starts the firewall and the tunnel. */
+    /** Installs the files, and starts the firewall, the tunnel and the timers. */
     public void install()
     {
         new JoinGuard(system, bundle).check();
@@ -75,6 +76,9 @@ public final class HostJoiner
             converge(WireGuard.UNIT, system.hasAddress(ownAddress) ? "reload" : "restart",
                 List.of(at(HostFiles.TUNNEL)));
         }
+        final UpkeepInstaller upkeep = new UpkeepInstaller(system, bundle);
+        upkeep.installDropIns(this::report);
+        upkeep.timers().forEach((timer) -> converge(timer, "restart", List.of()));
     }
 
     /** Starts the host's processes, and does not wait until they are ready. Returns those that it has (re)started. */
@@ -137,6 +141,10 @@ public final class HostJoiner
         {
             units.add(WireGuard.UNIT);
         }
+        // A timer that the operator has enabled is not in the state, and stays.
+        final List<String> timers = new UpkeepInstaller(system, bundle).timers();
+        Stream.of(UpkeepInstaller.BACKUP_TIMER, UpkeepInstaller.VERIFY_TIMER)
+            .filter((timer) -> state.containsKey(timer) && !timers.contains(timer)).forEach(units::add);
         for (final String unit : units)
         {
             system.require(SYSTEMCTL, "disable", "--now", unit);

@@ -14,6 +14,8 @@ final class RoleSettings
 {
     static final String FIX_CERTIFICATE = ETC + "fix-certificate.pem";
     static final String FIX_KEY = ETC + "fix-key.pem";
+    /** Several daily backups and runs of verify find their events on the nodes. At 1,000 orders/s it is 123 GB. */
+    private static final String EVENTS_KEEP_DAYS = "3";
 
     private RoleSettings()
     {
@@ -65,6 +67,13 @@ final class RoleSettings
         if (!cluster.tunnels().isEmpty())
         {
             values.put("datagram.bytes", WireGuard.DATAGRAM_BYTES);
+        }
+        cluster.destination(ClusterDescription.EVENT_ARCHIVE).filter((folder) -> Role.STANDBY != role)
+            .ifPresent((folder) -> values.put("events.archive.dir", folder));
+        if (Role.NODE == role && values.containsKey("events.archive.dir") &&
+            !cluster.overrides(role).containsKey("events.keep.minutes"))
+        {
+            values.put("events.keep.days", EVENTS_KEEP_DAYS);
         }
         if (Role.FEED == role)
         {

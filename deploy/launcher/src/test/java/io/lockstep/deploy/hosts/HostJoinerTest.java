@@ -84,6 +84,34 @@ class HostJoinerTest
     }
 
     @Test
+    void shouldScheduleTheJobsAndBoundTheEventsUntilTheDescriptionSaysNone() throws IOException
+    {
+        final Path nodeDropIn = host.at(UpkeepInstaller.dropIn(Role.NODE.unit()));
+        final Path backupDropIn = host.at(UpkeepInstaller.dropIn("lockstep-backup.service"));
+        final Bundle bundle =
+            bundle(shared().hosts(Role.BRIDGE, List.of("n0")).eventArchive("/mnt/events").backupTo("/mnt/backups"));
+        host.join(bundle);
+
+        assertTrue(host.enabled.containsAll(Set.of(UpkeepInstaller.BACKUP_TIMER, UpkeepInstaller.VERIFY_TIMER)));
+        assertTrue(Files.readString(nodeDropIn).endsWith("[Service]\nReadWritePaths=-/mnt/events\n"));
+        assertTrue(Files.readString(backupDropIn).endsWith("FOLDER=/mnt/backups LOCKSTEP_BACKUP_MOUNTED=true\n"));
+        assertEquals("3", bundle.properties(Role.NODE.settingsFile()).get("events.keep.days"));
+        bundle.roles().forEach(
+            (role) -> assertEquals("/mnt/events", bundle.properties(role.settingsFile()).get("events.archive.dir")));
+        assertEquals(List.of(), host.join(bundle));
+        final Bundle ofSecondNode = Bundle.read(TestClusters.directory(dir.resolve("exchange")).bundle("n1"));
+        assertEquals(List.of(), new UpkeepInstaller(host, ofSecondNode).timers());
+
+        final Bundle without = bundle(shared().hosts(Role.BRIDGE, List.of("n0")).eventArchive("none").backupTo("none"));
+        host.join(without);
+        assertEquals(List.of("disable " + UpkeepInstaller.BACKUP_TIMER),
+            host.actions.stream().filter((action) -> action.endsWith(".timer")).toList());
+        assertTrue(Files.notExists(nodeDropIn) && Files.notExists(backupDropIn));
+        assertEquals(List.of(), without.properties(Role.NODE.settingsFile()).keySet().stream()
+            .filter((key) -> key.startsWith("events.")).toList());
+    }
+
+    @Test
     void shouldShowWhyTheFirewallDidNotLoad()
     {
         host.failingAction = "restart lockstep-firewall.service";

@@ -61,6 +61,16 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
     @Option(names = "--replication", paramLabel = "N", description = "Replication factor in both stores. Default: 3")
     private Integer replication;
 
+    @Option(names = "--event-archive", paramLabel = "FOLDER|none",
+        description = "A folder that all hosts but the standby mount. The nodes copy their events there, and keep " +
+            "three days of them. A first run with --defaults 0.8 needs it.")
+    private String eventArchive;
+
+    @Option(names = "--backup-to", paramLabel = "FOLDER|s3://BUCKET/PREFIX|none",
+        description = "Where the first node puts a daily backup. Any value also schedules verify on the first " +
+            "bridge. A first run with --defaults 0.8 needs it.")
+    private String backupTo;
+
     @Option(names = "--operator", paramLabel = NETWORK,
         description = "Admit these addresses to ingress, archive, all status ports and the gateways; repeatable.")
     private List<String> operators = new ArrayList<>();
@@ -125,6 +135,7 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
             .hosts(Role.STANDBY, null == standby ? List.of() : List.of(standby))
             .admit(Audience.OPERATOR, operators).admit(Audience.CLIENT, clients).admit(Audience.CONSUMER, consumers)
             .admit(Audience.SBE_CLIENT, sbeClients).admit(Audience.MONITOR, monitors)
+            .eventArchive(eventArchive).backupTo(backupTo)
             .stores(kafka, cql, replication).spareUdp(sparedUdp).debianPackage(deb).defaults(defaults.release());
         settings.forEach(options::set);
         final PrintWriter out = out();

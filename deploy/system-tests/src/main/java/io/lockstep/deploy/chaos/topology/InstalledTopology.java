@@ -194,7 +194,8 @@ public final class InstalledTopology extends Topology
             "--package", carried.toString(), "--set", "bridge.operations.key.file=/etc/lockstep/cashier.key"));
         if (null == release)
         {
-            arguments.addAll(List.of("--defaults", "0.8"));
+            // The hosts share no store that their services may write to.
+            arguments.addAll(List.of("--defaults", "0.8", "--event-archive", "none", "--backup-to", "none"));
         }
         if (isByHand)
         {
