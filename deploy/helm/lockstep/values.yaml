@@ -17,6 +17,7 @@ node:
   memory: 3Gi
   sharedMemory: 1Gi
   cpu: 4
+  # Two days of events at 1,000 orders/s. Size it, and set eventArchive and events.keep.days; see README.md.
   disk: 100Gi
   # Empty: the cluster's default. Choose a class with fast fsync.
   storageClass: ""

@@ -20,6 +20,14 @@ public final class RepeatCountingAppender extends UnsynchronizedAppenderBase<ILo
     private final RepeatCounter counter = new RepeatCounter(targets::appendLoopOnAppenders);
     private boolean isScheduled;
 
+    /** Every process logs through this appender, so the rotation starts here. */
+    @Override
+    public void start()
+    {
+        super.start();
+        LogRotator.startIfRequested();
+    }
+
     @Override
     protected void append(final ILoggingEvent event)
     {

@@ -1,5 +1,7 @@
 package io.lockstep.deploy.process;
 
+import io.lockstep.logging.LogRotator;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +105,9 @@ public final class Supervisor
         {
             Files.createDirectories(spec.log().getParent());
             Files.createDirectories(spec.workingDirectory());
-            final Process process = new ProcessBuilder(command)
+            final ProcessBuilder builder = new ProcessBuilder(command);
+            builder.environment().put(LogRotator.FOLDER_VARIABLE, log.getAbsoluteFile().getParent());
+            final Process process = builder
                 .directory(spec.workingDirectory().toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                 .redirectErrorStream(true)
