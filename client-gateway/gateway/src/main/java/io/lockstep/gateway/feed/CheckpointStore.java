@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +81,34 @@ final class CheckpointStore implements AutoCloseable
         return null;
     }
 
+    /** The id of the newest file; 0 if there is none. Thread-safe. */
+    long newestId() throws IOException
+    {
+        return newestFirst().stream().mapToLong(CheckpointStore::timeMs).findFirst().orElse(0);
+    }
+
+    /** Thread-safe. */
+    byte[] read(final long id, final long offset, final int maxBytes) throws IOException
+    {
+        try (InputStream in = Files.newInputStream(fileOf(id)))
+        {
+            in.skipNBytes(offset);
+            return in.readNBytes(maxBytes);
+        }
+    }
+
+    /** Stores another feed's checkpoint. Call it before {@link #loadNext}. */
+    void adopt(final byte[] bytes) throws IOException
+    {
+        write(bytes, 0);
+        untried.addAll(newestFirst());
+    }
+
+    private Path fileOf(final long timeMs)
+    {
+        return folder.resolve("feed-" + timeMs + ".checkpoint");
+    }
+
     void rejectLoaded(final String reason)
     {
         LOGGER.warn("{} cannot be continued: {}", loaded, reason);
@@ -116,11 +145,9 @@ final class CheckpointStore implements AutoCloseable
         try
         {
             // Names must ascend, even if the clock steps back.
-            final long timeMs =
-                Math.max(clock.time(), newestFirst().stream().mapToLong(CheckpointStore::timeMs).max().orElse(0) + 1);
+            final long timeMs = Math.max(clock.time(), newestId() + 1);
             // The state has account ids and hidden quantities.
-            DurableFiles.writeSecret(DurableFiles.unfinished(folder.resolve("checkpoint")),
-                folder.resolve("feed-" + timeMs + ".checkpoint"), bytes);
+            DurableFiles.writeSecret(DurableFiles.unfinished(folder.resolve("checkpoint")), fileOf(timeMs), bytes);
             prune();
             savedEventSeq = eventSeq;
             isFailing = false;

@@ -62,6 +62,8 @@ public final class FeedConfiguration
         KEYS.addRequired("data.dir", Rule.path(), "directory of the checkpoints; each feed needs its own");
     private static final Setting<Long> CHECKPOINT_INTERVAL_MS = KEYS.add(
         "checkpoint.interval.ms", Rule.number(10, 86_400_000, "ms"), "60000", "time between two checkpoints");
+    private static final Setting<List<Endpoint>> CHECKPOINT_PEERS = KEYS.addOptional("checkpoint.peers",
+        Rule.endpoints(), "none", "status ports of other feeds, from which a feed without a checkpoint copies one");
     private static final Setting<Path> AERON_DIR =
         KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "directory of the Aeron media driver");
 
@@ -95,6 +97,11 @@ public final class FeedConfiguration
     List<String> warnings()
     {
         return values.warnings();
+    }
+
+    List<Endpoint> checkpointPeers()
+    {
+        return Objects.requireNonNullElse(values.get(CHECKPOINT_PEERS), List.of());
     }
 
     String feedHost()

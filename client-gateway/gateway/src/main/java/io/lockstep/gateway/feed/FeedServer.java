@@ -78,6 +78,7 @@ public final class FeedServer implements AutoCloseable
             certificates.start();
             // This comes before the driver, so that a second start fails before it touches the first one's directory.
             own(serveWebSockets(configuration, webSockets, tls));
+            CheckpointTransfer.seed(checkpoints, configuration.checkpointPeers(), new FeedLookupSigner(key));
             final MediaDriver driver = own(launchDriver(configuration));
             final String aeronDir = driver.aeronDirectoryName();
             final AeronFeedPublisher udp = own(new AeronFeedPublisher(
@@ -93,7 +94,7 @@ public final class FeedServer implements AutoCloseable
                 agent, udp, webSockets, checkpoints, certificates, configuration.dataDir(), driver.context()));
             statusServer = own(new HttpServer(
                 configuration.httpHost(), configuration.httpPort(), 1, MAX_STATUS_CONNECTIONS, MAX_BODY_BYTES,
-                new FeedStatusResource(agent, metrics, idleStrategy::wake, signers).dispatcher(), null));
+                new FeedStatusResource(agent, metrics, checkpoints, idleStrategy::wake, signers).dispatcher(), null));
         }
         catch (final IOException | RuntimeException ex)
         {

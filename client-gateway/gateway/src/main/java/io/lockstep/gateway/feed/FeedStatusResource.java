@@ -20,17 +20,20 @@ final class FeedStatusResource
 
     private final FeedAgent agent;
     private final FeedMetrics metrics;
+    private final CheckpointStore checkpoints;
     private final Runnable wakeAgent;
     private final List<FeedLookupSigner> signers;
 
     FeedStatusResource(
         final FeedAgent agent,
         final FeedMetrics metrics,
+        final CheckpointStore checkpoints,
         final Runnable wakeAgent,
         final List<FeedLookupSigner> signers)
     {
         this.agent = agent;
         this.metrics = metrics;
+        this.checkpoints = checkpoints;
         this.wakeAgent = wakeAgent;
         this.signers = signers;
     }
@@ -42,6 +45,7 @@ final class FeedStatusResource
             "/readyz", this::ready,
             "/status", (request, sink) -> sink.send(200, JSON, metrics.json()),
             "/metrics", (request, sink) -> sink.send(200, Scrape.CONTENT_TYPE, metrics.text()),
+            CheckpointTransfer.PATH, (request, sink) -> CheckpointTransfer.serve(checkpoints, signers, request, sink),
             FeedLookupSigner.PATH, this::lookUp), "/livez, /readyz, /status and /metrics");
     }
 

@@ -35,8 +35,13 @@ public final class FeedLookupSigner
     /** Returns the query string. */
     public String sign(final Query query)
     {
-        final String text =
-            "accountId=" + query.accountId() + "&orderId=" + query.orderId() + "&eventSeq=" + query.minEventSeq();
+        return sign(
+            "accountId=" + query.accountId() + "&orderId=" + query.orderId() + "&eventSeq=" + query.minEventSeq());
+    }
+
+    /** Appends the signature to a query string. */
+    public String sign(final String text)
+    {
         // The prefix keeps a signature from ever being the response to a node's challenge.
         final byte[] signature = key.onChallenge(("lockstep feed lookup " + text).getBytes(StandardCharsets.UTF_8));
         return text + "&signature=" + HexFormat.of().formatHex(signature);

@@ -269,6 +269,22 @@ class FeedServerTest
         assertTrue(get(portA + 1, "/metrics", "none").body().contains("\nlockstep_certificate_expiry_timestamp"));
     }
 
+    @Test
+    void shouldJoinItsPeersSessionFromThatOnesCheckpoint() throws IOException, InterruptedException
+    {
+        launchCluster(1);
+        trade();
+        launchFeed("a", portA, Map.of("checkpoint.interval.ms", "10"));
+        Await.until("a checkpoint is written", () -> status(portA).get("checkpointEventSeq").asLong() > 0);
+        assertEquals(403, get(portA + 1, "/checkpoint?id=0&offset=0&signature=00", "none").statusCode());
+
+        launchFeed("b", portB, Map.of(
+            "checkpoint.peers", "127.0.0.1:" + (portA + 1), "checkpoint.interval.ms", "86400000"));
+
+        assertTrue(status(portB).get("checkpointEventSeq").asLong() > 0);
+        assertEquals(snapshot(portA), snapshot(portB));
+    }
+
     private <T extends AutoCloseable> T own(final T resource)
     {
         resources.push(resource);

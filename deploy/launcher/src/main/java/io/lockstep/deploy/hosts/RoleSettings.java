@@ -2,10 +2,12 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.net.ReplyPorts;
+import io.lockstep.settings.Defaults;
 import io.lockstep.tools.roles.Placement;
 import io.lockstep.tools.roles.RoleDescription;
 
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import static io.lockstep.deploy.hosts.HostFiles.ETC;
 
@@ -78,6 +80,12 @@ final class RoleSettings
         if (Role.FEED == role)
         {
             values.put("websocket.host", Placement.EVERY_INTERFACE);
+            if (cluster.defaults().release().compareTo(Defaults.V0_8) >= 0 && cluster.hosts(role).size() > 1)
+            {
+                values.put("checkpoint.peers", cluster.hosts(role).stream().filter((other) -> !other.equals(host))
+                    .map((other) -> cluster.clusterAddress(other) + ":" + role.httpPort)
+                    .collect(Collectors.joining(",")));
+            }
         }
         if (Role.GATEWAY == role)
         {
