@@ -30,7 +30,7 @@ class ClusterCommandsTest
     private static final String AGAIN = "cluster init --dir DIR/x ";
     private static final String TLS = "--set gateway.http.tls.certificate.file=/etc/lockstep/chain.pem " +
         "--set gateway.http.tls.key.file=/etc/lockstep/key.pem";
-    private static final String LATEST = " --defaults 0.8 --event-archive /mnt/events --backup-to s3://venue/daily ";
+    private static final String LATEST = "--defaults 0.8 --event-archive /mnt/events --backup-to s3://venue/daily ";
     private static final String FILE = "x/cluster.properties";
 
     @TempDir
@@ -91,7 +91,7 @@ class ClusterCommandsTest
     @Test
     void shouldKeepWhatARepeatedRunOmits() throws IOException
     {
-        run(0, VALID + TLS + LATEST + "--fix --wireguard --replication 2 --feed f=192.0.2.40 " +
+        run(0, VALID + TLS + " " + LATEST + "--fix --wireguard --replication 2 --feed f=192.0.2.40 " +
             "--monitor 192.0.2.7");
         final String before = description();
 
