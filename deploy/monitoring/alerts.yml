@@ -155,6 +155,15 @@ groups:
       summary: verify last finished {{ $value | humanizeDuration }} ago.
       description: Missing or corrupt data in a store would go unnoticed. Find out why the scheduler does not run it, or why it does not finish.
       runbook: docs/reference/alerts.md#lockstepverifyold
+  - alert: LockstepVerifyMissing
+    expr: absent(lockstep_verify_time_seconds) and on() min(lockstep_node_trial) == 0
+    for: 30m
+    labels:
+      severity: warning
+    annotations:
+      summary: No run of verify is reported.
+      description: It has never finished, or the bridge that serves its metrics is down. Missing or corrupt data in a store would go unnoticed. Run "systemctl start lockstep-verify" on the first bridge's host, and enable lockstep-verify.timer.
+      runbook: docs/reference/alerts.md#lockstepverifymissing
   - alert: LockstepExchangeClosed
     expr: max(lockstep_exchange_closed) > 0
     for: 0m
@@ -173,6 +182,15 @@ groups:
       summary: The last backup is {{ $value | humanizeDuration }} old.
       description: If all nodes lose their disks now, all data since that backup is lost. Read "journalctl -u lockstep-backup". Check that the backup directory has free space.
       runbook: docs/reference/alerts.md#lockstepbackupold
+  - alert: LockstepBackupMissing
+    expr: absent(lockstep_backup_time_seconds) and on() min(lockstep_node_trial) == 0
+    for: 30m
+    labels:
+      severity: warning
+    annotations:
+      summary: No backup is reported.
+      description: None has ever succeeded, or the node that serves its metrics is down. If all nodes lose their disks now, all data may be lost. Run "systemctl start lockstep-backup" on the first node's host, and schedule it as docs/operating/backup.md describes.
+      runbook: docs/reference/alerts.md#lockstepbackupmissing
   - alert: LockstepFeedSilent
     expr: lockstep_feed_state{state="LIVE"} == 0 or up{job="lockstep-feed"} == 0
     for: 2m
