@@ -93,6 +93,7 @@ public final class KafkaSink implements EventSink
     private byte[] eventSeqText;
     private long timestampMs;
     private long endSeenNs;
+    private long seenEndOffset;
     /** Null until this session holds the lease. */
     private TopicResumeState written;
     private TopicTailReader tails;
@@ -191,7 +192,8 @@ public final class KafkaSink implements EventSink
         }
         try (TopicTailReader reader = new TopicTailReader(configuration))
         {
-            return reader.exists(outputs) ? reader.position(outputs, reader.endOffset(outputs)) : SinkPosition.EMPTY;
+            return reader.exists(outputs) ?
+                TopicResumeState.lastOutput(reader, tracker, outputs, reader.endOffset(outputs)) : SinkPosition.EMPTY;
         }
         catch (final SinkHaltedException | IllegalArgumentException | IndexOutOfBoundsException ex)
         {
@@ -224,13 +226,12 @@ public final class KafkaSink implements EventSink
         }
         if (null != otherWriter)
         {
-            held = tails.position(outputs, tails.endOffset(outputs));
-            return held;
+            return standBy();
         }
         lease.awaitFence(this::onWait);
         final Map<TopicPartition, Long> ends = new EndOffsetResolver(watcher.admin(), tails, lease.clock())
             .await(TopicResumeState.partitions(configuration.kafkaTopic("")), this::onWait);
-        written = new TopicResumeState(configuration, tails, ends, referenceData, tracker.refilledSeq());
+        written = new TopicResumeState(configuration, tails, ends, referenceData, tracker);
         ends.forEach(sends::expect);
         endSeenNs = System.nanoTime();
         held = written.start();
@@ -238,6 +239,37 @@ public final class KafkaSink implements EventSink
         tails.close();
         tails = null;
         return held;
+    }
+
+    /** The writer may be idle until its last record has expired. */
+    private SinkPosition standBy() throws Exception
+    {
+        final long end = tails.endOffset(outputs);
+        final boolean isUnknown = null == tracker.positionAt(end) && tails.hasExpired(outputs, end);
+        held = isUnknown ? SinkPosition.EMPTY : TopicResumeState.lastOutput(tails, tracker, outputs, end);
+        if (!isUnknown)
+        {
+            keepIfIdle(end);
+        }
+
+        return held;
+    }
+
+    /** Under load the topic's last record is young, so the position is not worth an fsync. */
+    private void keepIfIdle(final long endOffset)
+    {
+        if (endOffset == seenEndOffset)
+        {
+            tracker.onIdle(held, endOffset);
+        }
+        seenEndOffset = endOffset;
+    }
+
+    /** Returns whether {@link #held} is the event of the last record that was sent to engine.outputs. */
+    private boolean isAtEnd()
+    {
+        return null != written && held.eventSeq() >= written.newest().eventSeq() &&
+            held.eventSeq() - written.newest().eventSeq() == sends.expected(outputs) - written.outputsEnd();
     }
 
     private void requireNoHalt()
@@ -412,6 +444,10 @@ public final class KafkaSink implements EventSink
             {
                 trackRefill();
             }
+            if (isAtEnd())
+            {
+                keepIfIdle(sends.expected(outputs));
+            }
         }
         requireNoHalt();
         return held;
@@ -512,6 +548,10 @@ public final class KafkaSink implements EventSink
                 if (null != written && sends.drain(DRAIN_TIMEOUT))
                 {
                     lease.onAcknowledged();
+                }
+                if (isAtEnd())
+                {
+                    tracker.onIdle(held, sends.expected(outputs));
                 }
                 lease.release();
             }

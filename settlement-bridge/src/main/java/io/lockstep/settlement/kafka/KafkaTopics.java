@@ -35,7 +35,6 @@ public final class KafkaTopics
     static final List<String> ALL =
         List.of(ENGINE_OUTPUTS, BALANCE_EVENTS, REFERENCE_DATA, WRITER, BALANCE_OPERATIONS, BALANCE_RESULTS);
 
-    private static final String FOR_EVER = "-1";
     private static final String WRITER_RETENTION_MS = "3600000";
 
     private KafkaTopics()
@@ -84,12 +83,13 @@ public final class KafkaTopics
         {
             case REFERENCE_DATA ->
                 settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
-            // The last record is the sink's position, so it must never expire, whatever the brokers' default.
+            // The last record is the sink's position, so the brokers' default retention must not apply.
             case ENGINE_OUTPUTS ->
             {
                 settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE);
-                settings.put(TopicConfig.RETENTION_MS_CONFIG, FOR_EVER);
-                settings.put(TopicConfig.RETENTION_BYTES_CONFIG, FOR_EVER);
+                settings.put(TopicConfig.RETENTION_MS_CONFIG, Long.toString(configuration.kafkaRetentionOutputsMs()));
+                settings.put(
+                    TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(configuration.kafkaRetentionOutputsBytes()));
             }
             default -> settings.put(
                 TopicConfig.RETENTION_MS_CONFIG, Long.toString(configuration.kafkaRetentionBalancesMs()));

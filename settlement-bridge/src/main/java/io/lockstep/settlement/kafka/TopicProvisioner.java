@@ -209,7 +209,7 @@ public final class TopicProvisioner
             KafkaTopics.settings(topic, configuration).forEach((setting, wanted) ->
             {
                 final String found = value(config, setting);
-                if (null != found && !isGoodEnough(setting, wanted, found, replicas(topics.get(topic))))
+                if (null != found && !isGoodEnough(topic, setting, wanted, found, replicas(topics.get(topic))))
                 {
                     deviations.computeIfAbsent(topic, (key) -> new TreeMap<>()).put(setting, wanted);
                 }
@@ -218,11 +218,13 @@ public final class TopicProvisioner
     }
 
     private static boolean isGoodEnough(
-        final String setting, final String wanted, final String found, final int replicas)
+        final String topic, final String setting, final String wanted, final String found, final int replicas)
     {
         return switch (setting)
         {
-            case TopicConfig.RETENTION_MS_CONFIG -> isKeptLongEnough(Long.parseLong(wanted), Long.parseLong(found));
+            // The bridge has always set engine.outputs to for ever, so that value is no operator's choice.
+            case TopicConfig.RETENTION_MS_CONFIG -> KafkaTopics.ENGINE_OUTPUTS.equals(topic) ? wanted.equals(found) :
+                isKeptLongEnough(Long.parseLong(wanted), Long.parseLong(found));
             case TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG ->
                 Integer.parseInt(found) >= Integer.parseInt(wanted) && Integer.parseInt(found) <= replicas;
             // Redpanda reports "none" for "uncompressed".

@@ -49,18 +49,18 @@ final class TopicResumeState
     /**
      * @param ends the settled end offsets of all {@link #partitions}.
      * @param referenceData reloaded from reference.data.
-     * @param refilledSeq the event up to which an unfinished refill has come.
+     * @param tracker knows how far an unfinished refill has come, and the position if its record has expired.
      */
     TopicResumeState(
         final SettlementConfiguration configuration, final TopicTailReader tails, final Map<TopicPartition, Long> ends,
-        final ReferenceData referenceData, final long refilledSeq) throws Exception
+        final ReferenceData referenceData, final TopicTracker tracker) throws Exception
     {
         this.configuration = configuration;
         this.tails = tails;
         outputs = new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0);
         final TopicPartition reference = new TopicPartition(configuration.kafkaTopic(KafkaTopics.REFERENCE_DATA), 0);
         outputsEnd = ends.get(outputs);
-        newest = tails.position(outputs, outputsEnd);
+        newest = lastOutput(tails, tracker, outputs, outputsEnd);
         if (outputsEnd < newest.eventSeq())
         {
             throw new SinkHaltedException(outputs.topic() + " ends with event " + newest.eventSeq() +
@@ -79,7 +79,7 @@ final class TopicResumeState
             lastLeg[partition] = lastLeg(balances, ends.get(balances));
         }
         final boolean hadReference = ends.get(reference) > 0;
-        final long complete = hadReference && hadLegs ? Math.min(refilledSeq, completeUntil()) : 0;
+        final long complete = hadReference && hadLegs ? Math.min(tracker.refilledSeq(), completeUntil()) : 0;
         firstReferenceSeq = 0 == complete ? firstEventSeq(reference, ends) : 0;
         for (int partition = 0; 0 == complete && partition < lastLeg.length; partition++)
         {
@@ -95,6 +95,16 @@ final class TopicResumeState
             LOG.warn("a topic is behind engine.outputs; rewriting its missing records after event {}",
                 start.eventSeq());
         }
+    }
+
+    /** Returns the position after the last event that engine.outputs has or had. */
+    static SinkPosition lastOutput(
+        final TopicTailReader tails, final TopicTracker tracker, final TopicPartition outputs, final long end)
+        throws Exception
+    {
+        final SinkPosition kept = tracker.positionAt(end);
+
+        return null != kept && tails.hasExpired(outputs, end) ? kept : tails.position(outputs, end);
     }
 
     /** Returns all partitions that the sink writes events to. */
@@ -177,6 +187,11 @@ final class TopicResumeState
     SinkPosition newest()
     {
         return newest;
+    }
+
+    long outputsEnd()
+    {
+        return outputsEnd;
     }
 
     boolean hasOutput(final long eventSeq)

@@ -60,6 +60,12 @@ public final class TopicTailReader implements AutoCloseable
         return !consumer.partitionsFor(partition.topic()).isEmpty();
     }
 
+    /** Returns whether there were records before {@code end}, and all of them are deleted. */
+    boolean hasExpired(final TopicPartition partition, final long end)
+    {
+        return end > 0 && consumer.beginningOffsets(List.of(partition)).get(partition) >= end;
+    }
+
     /** Returns the high watermark. */
     long endOffset(final TopicPartition partition)
     {
@@ -234,7 +240,8 @@ public final class TopicTailReader implements AutoCloseable
         throws Exception
     {
         final long next = end - (newest.eventSeq() - eventSeq);
-        final SinkPosition found = next <= 0 ? SinkPosition.EMPTY : position(partition, next);
+        final SinkPosition found = next <= 0 || hasExpired(partition, next) ?
+            SinkPosition.EMPTY : position(partition, next);
         return 0 != eventSeq && found.eventSeq() == eventSeq ? found :
             new SinkPosition(newest.chainId(), Checkpoint.START);
     }

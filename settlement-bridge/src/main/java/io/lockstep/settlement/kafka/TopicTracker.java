@@ -1,7 +1,9 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkPosition;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -46,6 +49,11 @@ final class TopicTracker
     /** The sample that replaces it next. */
     private static final String NEXT = ".next";
     private static final String NEXT_MS = ".next.ms";
+    /** The configured retention of engine.outputs, under which its samples were taken. */
+    private static final String RETENTION = ".retention";
+    private static final String UNLIMITED = "-1 -1";
+    /** An end offset of engine.outputs, and the position in the record before it. */
+    private static final String LAST = ".last";
 
     private final SettlementConfiguration configuration;
     private final TopicHalts halts;
@@ -99,8 +107,13 @@ final class TopicTracker
             final TopicState state = topics.get(topic);
             final String name = configuration.kafkaTopic(topic);
             final String id = values.get(name + ID);
+            final boolean hasNewRetention = KafkaTopics.ENGINE_OUTPUTS.equals(topic) && noteRetention(name);
             if (state.id().equals(id))
             {
+                if (hasNewRetention)
+                {
+                    accept(topic, state);
+                }
                 findDeletion(topic, state, admin);
             }
             else
@@ -111,6 +124,7 @@ final class TopicTracker
                 }
                 values.put(name + ID, state.id());
                 values.remove(name + USED);
+                values.remove(name + LAST);
                 accept(topic, state);
             }
             if (state.hadRecords())
@@ -120,6 +134,41 @@ final class TopicTracker
             sample(topic, state);
         }
         save();
+    }
+
+    /** Returns whether the retention has changed. */
+    private boolean noteRetention(final String name)
+    {
+        final String retention =
+            configuration.kafkaRetentionOutputsMs() + " " + configuration.kafkaRetentionOutputsBytes();
+
+        return !retention.equals(Objects.requireNonNullElse(values.put(name + RETENTION, retention), UNLIMITED));
+    }
+
+    /** Keeps the sink's position for the time when the last record of engine.outputs has expired. */
+    void onIdle(final SinkPosition position, final long endOffset)
+    {
+        if (configuration.kafkaRetentionOutputsMs() >= 0)
+        {
+            final Checkpoint last = position.checkpoint();
+            values.put(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS) + LAST,
+                text(List.of(endOffset, position.chainId(), last.eventSeq(), last.position(), last.chainHash())));
+            save();
+        }
+    }
+
+    /** Returns the position that was kept for this end of engine.outputs, or null. */
+    SinkPosition positionAt(final long endOffset)
+    {
+        final long[] last =
+            numbers(values.getOrDefault(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS) + LAST, "-1"));
+
+        return endOffset == last[0] ? new SinkPosition(last[1], new Checkpoint(last[2], last[3], last[4])) : null;
+    }
+
+    private static long[] numbers(final String text)
+    {
+        return Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
     }
 
     private void onRecreated(final String topic, final boolean isWriter)
@@ -142,7 +191,7 @@ final class TopicTracker
     private void findDeletion(final String topic, final TopicState state, final Admin admin) throws Exception
     {
         final String name = configuration.kafkaTopic(topic);
-        final long[] kept = Arrays.stream(values.get(name + KEPT).split(" ")).mapToLong(Long::parseLong).toArray();
+        final long[] kept = numbers(values.get(name + KEPT));
         for (int partition = 0; partition < Math.min(kept.length, state.begins().size()); partition++)
         {
             final long begin = state.begins().get(partition);
@@ -191,7 +240,8 @@ final class TopicTracker
     private void accept(final String topic, final TopicState state)
     {
         final String name = configuration.kafkaTopic(topic);
-        final boolean isForEver = KafkaTopics.ENGINE_OUTPUTS.equals(topic) || KafkaTopics.REFERENCE_DATA.equals(topic);
+        final boolean isForEver = KafkaTopics.REFERENCE_DATA.equals(topic) ||
+            KafkaTopics.ENGINE_OUTPUTS.equals(topic) && retentionMs(topic) < 0;
         for (final String sample : List.of(KEPT, NEXT))
         {
             values.put(name + sample, text(isForEver ? state.begins() : state.ends()));

@@ -92,6 +92,12 @@ public final class SettlementConfiguration
         "kafka.retention.balances.ms", Rule.number(-1, Long.MAX_VALUE, "ms"),
         Long.toString(KAFKA_RETENTION_DEFAULT_MS),
         "retention of balance.events and balance.operations; -1 for ever");
+    private static final Setting<Long> KAFKA_RETENTION_OUTPUTS_MS = KEYS.add(
+        "kafka.retention.outputs.ms", Rule.number(-1, Long.MAX_VALUE, "ms"), "-1",
+        "retention of engine.outputs, at least an hour; -1 for ever");
+    private static final Setting<Long> KAFKA_RETENTION_OUTPUTS_BYTES = KEYS.add(
+        "kafka.retention.outputs.bytes", Rule.number(-1, Long.MAX_VALUE, "bytes"), "-1",
+        "size above which the brokers delete the oldest segments of engine.outputs, at least 1 GiB; -1 for no limit");
     private static final Setting<Long> KAFKA_BATCH_INTERVAL_MS = KEYS.add(
         "kafka.batch.interval.ms", Rule.number(0, 10_000, "ms"), "0",
         "minimum interval between batches that are not full; a longer one trades latency for less load");
@@ -210,6 +216,8 @@ public final class SettlementConfiguration
             cqlAccess = CQL_ACCESS.of(this.values);
             requireOwnRanges();
             requireFitForCompactTables();
+            requireUnlimitedOrAtLeast(KAFKA_RETENTION_OUTPUTS_MS, TimeUnit.HOURS.toMillis(1));
+            requireUnlimitedOrAtLeast(KAFKA_RETENTION_OUTPUTS_BYTES, 1L << 30);
         }
         catch (final SettingsException ex)
         {
@@ -244,6 +252,16 @@ public final class SettlementConfiguration
         {
             throw new SettingsException("cql.retention.money.days: must not be shorter than " +
                 "cql.retention.trading.days in the compact layout, because pages are built from the ledger's blocks");
+        }
+    }
+
+    /** A value in the wrong unit would delete events before any consumer has read them. */
+    private void requireUnlimitedOrAtLeast(final Setting<Long> setting, final long minimum)
+    {
+        final long value = values.get(setting);
+        if (value >= 0 && value < minimum)
+        {
+            throw new SettingsException(setting.name() + ": must be -1 or at least " + minimum + ", not " + value);
         }
     }
 
@@ -418,6 +436,18 @@ public final class SettlementConfiguration
     {
         final long retentionMs = values.get(KAFKA_RETENTION_BALANCES_MS);
         return 0 == retentionMs ? KAFKA_RETENTION_DEFAULT_MS : retentionMs;
+    }
+
+    /** Returns the retention of engine.outputs; -1 means for ever. */
+    public long kafkaRetentionOutputsMs()
+    {
+        return values.get(KAFKA_RETENTION_OUTPUTS_MS);
+    }
+
+    /** Returns the size limit of engine.outputs; -1 means none. */
+    public long kafkaRetentionOutputsBytes()
+    {
+        return values.get(KAFKA_RETENTION_OUTPUTS_BYTES);
     }
 
     /** Returns the contact points as {@code host:port,...}. */
