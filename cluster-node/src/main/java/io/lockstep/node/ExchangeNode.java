@@ -49,7 +49,6 @@ import io.lockstep.util.Threads;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -153,8 +152,8 @@ public final class ExchangeNode implements AutoCloseable
             eventDisk = contexts.eventDisk(archive);
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts, this::firstEventToCopy);
-            historyFetcher =
-                new HistoryFetcher(contexts, NodeStorage.peersOf(configuration), storage.status(), this::hasExpired);
+            historyFetcher = new HistoryFetcher(contexts, NodeStorage.peersOf(configuration), storage.status(),
+                HistoryRetention.of(configuration, status::unneededEventPosition, clock::confirmedTime));
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
             consensusModule = contexts.launchConsensusModule(status::featureLevel, clock);
@@ -186,11 +185,9 @@ public final class ExchangeNode implements AutoCloseable
             HistoryFetcher.snapshotEventPosition(configuration.dataDir()) : 0;
     }
 
-    private boolean hasExpired(final long eventPosition, final long timeMs)
+    private long purgeableEventPosition()
     {
-        final Duration retention = configuration.upkeep().eventRetention();
-        return eventPosition <= status.unneededEventPosition() && clock.confirmedTime()
-            .filter((now) -> Duration.ofMillis(now.toEpochMilli() - timeMs).compareTo(retention) >= 0).isPresent();
+        return historyFetcher.isAdvancing() ? 0 : status.unneededEventPosition();
     }
 
     /** The guards come first, because the first election starts with the service. */
@@ -298,7 +295,7 @@ public final class ExchangeNode implements AutoCloseable
     private void startPurging(final NodeContexts contexts)
     {
         final EventPurger events = new EventPurger(
-            contexts.archiveDir(), contexts::connectArchive, status::unneededEventPosition,
+            contexts.archiveDir(), contexts::connectArchive, this::purgeableEventPosition,
             configuration.upkeep().eventRetention(), clock::confirmedTime);
         final Path archiveDir = configuration.upkeep().eventArchive();
         if (null != archiveDir)

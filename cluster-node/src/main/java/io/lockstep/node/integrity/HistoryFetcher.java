@@ -39,13 +39,14 @@ public final class HistoryFetcher extends StoppableLoop
     private final HistoryMarker marker;
     private final SegmentDownloader downloader;
     private String lastFailure;
+    private volatile boolean isAdvancing;
 
     /** The owner's rule for deleting events. */
     @FunctionalInterface
     public interface Retention
     {
-        /** Whether the events before a position may be deleted, if the last of them has this time. */
-        boolean hasExpired(long position, long timeMs);
+        /** Whether the events between two positions may be given up, if the last of them has this time. */
+        boolean hasExpired(long from, long to, long timeMs);
     }
 
     public HistoryFetcher(
@@ -59,8 +60,15 @@ public final class HistoryFetcher extends StoppableLoop
         this.retention = retention;
         marker = new HistoryMarker(storage.dataDir());
         downloader = new SegmentDownloader(storage.dataDir(), this::throttle);
+        isAdvancing = marker.read().isPresent();
         status.onMissingHistory(
-            marker.read().isEmpty() ? 0 : Math.max(0, UncheckedIo.get(this::events).startPosition() - wanted()));
+            isAdvancing ? Math.max(0, UncheckedIo.get(this::events).startPosition() - wanted()) : 0);
+    }
+
+    /** Whether segments are arriving. A purge would undo that. A fetch that is stuck must not stop the purge. */
+    public boolean isAdvancing()
+    {
+        return isAdvancing;
     }
 
     /** Where the events ended at a directory's newest snapshot; 0 if it has no intact one. */
@@ -81,6 +89,7 @@ public final class HistoryFetcher extends StoppableLoop
             {
                 step();
                 lastFailure = null;
+                isAdvancing = true;
             }
             catch (final IOException | RuntimeException ex)
             {
@@ -89,9 +98,11 @@ public final class HistoryFetcher extends StoppableLoop
                     LOG.warn("retrying the fetch of older events: {}", ex.getMessage());
                 }
                 lastFailure = ex.getMessage();
+                isAdvancing = false;
                 pause(RETRY_NS);
             }
         }
+        isAdvancing = false;
         if (!isStopped())
         {
             status.onMissingHistory(0);
@@ -111,7 +122,7 @@ public final class HistoryFetcher extends StoppableLoop
         // A recording can begin only in the first term of a segment.
         final boolean isReached = start != events.files().beginOfFile(start) || base < 0 ||
             wanted >= base + events.files().termLength();
-        if (isReached || hasExpired(events))
+        if (isReached || hasExpired(events, wanted))
         {
             LOG.info("the older events are fetched; the recording starts at position {}", start);
             marker.clear();
@@ -168,11 +179,11 @@ public final class HistoryFetcher extends StoppableLoop
     }
 
     /** What precedes an expired segment would be purged as soon as it has arrived. */
-    private boolean hasExpired(final StoredRecording events) throws IOException
+    private boolean hasExpired(final StoredRecording events, final long wanted) throws IOException
     {
         final long start = events.startPosition();
         return retention.hasExpired(
-            events.files().endOfFile(start), Files.getLastModifiedTime(events.files().file(start)).toMillis());
+            wanted, events.files().endOfFile(start), Files.getLastModifiedTime(events.files().file(start)).toMillis());
     }
 
     private long wanted()

@@ -94,7 +94,8 @@ final class ReplicaFollower implements AutoCloseable
             if (!isSeed)
             {
                 verifier.start();
-                fetcher = new HistoryFetcher(host.storage(), NodeStorage.peersOf(member), status, (at, ms) -> false);
+                fetcher = new HistoryFetcher(
+                    host.storage(), NodeStorage.peersOf(member), status, (from, to, timeMs) -> false);
                 fetcher.start();
             }
         }
