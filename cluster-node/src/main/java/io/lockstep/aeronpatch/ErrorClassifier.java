@@ -67,4 +67,10 @@ public final class ErrorClassifier
     {
         return Arrays.stream(error.getStackTrace()).anyMatch((at) -> method.equals(at.getMethodName()));
     }
+
+    /** Whether the archive has rejected the purge of a segment because a replay has yet to pass it. */
+    public static boolean isBlockedByReplay(final Throwable error)
+    {
+        return String.valueOf(error.getMessage()).contains("invalid detach: replay in progress");
+    }
 }

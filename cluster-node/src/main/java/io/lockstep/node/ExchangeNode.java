@@ -300,8 +300,8 @@ public final class ExchangeNode implements AutoCloseable
         final Path archiveDir = configuration.upkeep().eventArchive();
         if (null != archiveDir)
         {
-            eventArchiver =
-                new EventArchiver(new EventArchive(archiveDir), events, status::eventPosition, archiveStatus);
+            eventArchiver = new EventArchiver(new EventArchive(archiveDir), configuration.upkeep().compressesArchive(),
+                events, status::eventPosition, archiveStatus);
             eventArchiver.start();
         }
         diskPurge = new DiskPurger(

@@ -105,6 +105,13 @@ public record NodeConfiguration(
         "added to events.keep.days, for a retention of less than a day");
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
         "folder of the event archive; the node copies its events there, and deletes none that are not in it");
+    private static final Setting<Boolean> ARCHIVE_COMPRESSION = KEYS.add(
+        ChangedDefault.ARCHIVE_COMPRESSION, Rule.flag(),
+        "whether the node compresses the files that it adds to the event archive; release 0.7.0 cannot read those");
+    private static final Setting<Long> PEER_LOG = KEYS.add(
+        "log.keep.for.peers.mb", Rule.number(0, 1L << 30, "MB"), Long.toString(Upkeep.DEFAULT_PEER_LOG_BYTES >> 20),
+        "log that the node keeps before its two snapshots for a peer that is down or behind, 0 for unlimited; " +
+        "a peer that needs more rebuilds itself");
     private static final Setting<Long> SCRUB_RATE = KEYS.add(
         "scrub.mb.per.second", Rule.number(0, 10_000, "MB/s"), Long.toString(Upkeep.DEFAULT_SCRUB_RATE),
         "rate at which the node reads its files in the background to find and repair damage; 0 for no scrub");
@@ -199,17 +206,19 @@ public record NodeConfiguration(
      * @param snapshotInterval the time between snapshots; zero disables them.
      * @param eventRetention the age at which recorded events may be deleted; {@link #FOR_EVER} keeps them.
      * @param eventArchive the folder of the event archive, or null.
+     * @param peerLogBytes how much log is kept only for a peer; {@link Long#MAX_VALUE} for all that it needs.
      */
     public record Upkeep(
         Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention, Path eventArchive,
-        long scrubMegabytesPerSecond)
+        long scrubMegabytesPerSecond, boolean compressesArchive, long peerLogBytes)
     {
+        public static final long DEFAULT_PEER_LOG_BYTES = 16L << 30;
         public static final long DEFAULT_SCRUB_RATE = 8;
         /** Sentinel: events are never deleted. */
         public static final Duration FOR_EVER = EventPurger.FOR_EVER;
         /** Takes no snapshots and deletes no events. */
         public static final Upkeep NONE =
-            new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER, null, DEFAULT_SCRUB_RATE);
+            new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER, null, DEFAULT_SCRUB_RATE, false, DEFAULT_PEER_LOG_BYTES);
 
         private static Upkeep of(final SettingValues values)
         {
@@ -217,7 +226,9 @@ public record NodeConfiguration(
                 Duration.ofDays(values.get(EVENTS_KEPT)).plusMinutes(values.get(EVENTS_KEPT_MINUTES));
             return new Upkeep(
                 Duration.ofMinutes(values.get(SNAPSHOT_INTERVAL)), values.get(SNAPSHOT_MODE),
-                kept.isZero() ? FOR_EVER : kept, values.get(EVENT_ARCHIVE), values.get(SCRUB_RATE));
+                kept.isZero() ? FOR_EVER : kept, values.get(EVENT_ARCHIVE), values.get(SCRUB_RATE),
+                values.get(ARCHIVE_COMPRESSION),
+                0 == values.get(PEER_LOG) ? Long.MAX_VALUE : values.get(PEER_LOG) << 20);
         }
     }
 

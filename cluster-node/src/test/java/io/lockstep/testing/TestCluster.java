@@ -180,6 +180,9 @@ public final class TestCluster implements AutoCloseable
     private NodeConfiguration configuration(final int nodeId)
     {
         final NodeConfiguration read = NodeConfiguration.of(properties(nodeId));
+        upkeep = new NodeConfiguration.Upkeep(
+            upkeep.snapshotInterval(), upkeep.snapshotMode(), upkeep.eventRetention(), upkeep.eventArchive(),
+            upkeep.scrubMegabytesPerSecond(), read.upkeep().compressesArchive(), read.upkeep().peerLogBytes());
         return new NodeConfiguration(
             read.nodeId(), read.members(), read.dataDir(), read.aeronDirectoryName(), read.profile(),
             read.idleMode(), read.groupCommit(), read.udp(), read.httpHost(), read.httpPort(),
@@ -195,7 +198,7 @@ public final class TestCluster implements AutoCloseable
     {
         upkeep = new NodeConfiguration.Upkeep(
             interval, upkeep.snapshotMode(), upkeep.eventRetention(), upkeep.eventArchive(),
-            upkeep.scrubMegabytesPerSecond());
+            upkeep.scrubMegabytesPerSecond(), upkeep.compressesArchive(), upkeep.peerLogBytes());
     }
 
     /**
@@ -205,7 +208,7 @@ public final class TestCluster implements AutoCloseable
     {
         upkeep = new NodeConfiguration.Upkeep(
             upkeep.snapshotInterval(), mode, upkeep.eventRetention(), upkeep.eventArchive(),
-            upkeep.scrubMegabytesPerSecond());
+            upkeep.scrubMegabytesPerSecond(), upkeep.compressesArchive(), upkeep.peerLogBytes());
     }
 
     /**
@@ -233,7 +236,7 @@ public final class TestCluster implements AutoCloseable
     {
         upkeep = new NodeConfiguration.Upkeep(
             upkeep.snapshotInterval(), upkeep.snapshotMode(), Duration.ZERO, upkeep.eventArchive(),
-            upkeep.scrubMegabytesPerSecond());
+            upkeep.scrubMegabytesPerSecond(), upkeep.compressesArchive(), upkeep.peerLogBytes());
     }
 
     /** Have nodes that are started from now on copy their events into this folder. */
@@ -241,7 +244,7 @@ public final class TestCluster implements AutoCloseable
     {
         upkeep = new NodeConfiguration.Upkeep(
             upkeep.snapshotInterval(), upkeep.snapshotMode(), upkeep.eventRetention(), dir,
-            upkeep.scrubMegabytesPerSecond());
+            upkeep.scrubMegabytesPerSecond(), upkeep.compressesArchive(), upkeep.peerLogBytes());
     }
 
     /**

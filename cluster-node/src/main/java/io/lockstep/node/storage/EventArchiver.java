@@ -1,5 +1,6 @@
 package io.lockstep.node.storage;
 
+import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.util.StoppableLoop;
 import org.agrona.collections.Long2LongHashMap;
@@ -23,23 +24,28 @@ public final class EventArchiver extends StoppableLoop
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(2);
 
-    /** By recording id: the position below which it is copied. */
+    /** By the id of a stopped recording: the position below which it is copied. */
     private final Long2LongHashMap copied = new Long2LongHashMap(0);
     private final EventArchive archive;
+    private final boolean compresses;
     private final EventPurger purger;
     private final LongSupplier eventPosition;
     private final EventArchiveStatus status;
+    /** What is copied of the active recording; null until the first round. */
+    private ArchivedRange archived;
     private String lastFailure;
 
     /** @param eventPosition supplies the stream position after the node's last event. */
     public EventArchiver(
         final EventArchive archive,
+        final boolean compresses,
         final EventPurger purger,
         final LongSupplier eventPosition,
         final EventArchiveStatus status)
     {
         super("event-archiver");
         this.archive = archive;
+        this.compresses = compresses;
         this.purger = purger;
         this.eventPosition = eventPosition;
         this.status = status;
@@ -64,7 +70,7 @@ public final class EventArchiver extends StoppableLoop
             {
                 copy(purger.ranges());
             }
-            purger.purge(this::confirm);
+            purger.purge(this::confirm, true);
             status.onRoundDone();
             if (null != lastFailure)
             {
@@ -94,23 +100,61 @@ public final class EventArchiver extends StoppableLoop
         }
         for (final RecordedRange range : ranges)
         {
-            final TermCopier copier = copierOf(range);
-            long position = Math.max(range.startPosition(), copied.get(range.recordingId()));
-            while (range.isActive() ? copier.isComplete(position) : position < range.endPosition())
+            if (range.isActive())
+            {
+                copyActive(range);
+            }
+            else
+            {
+                copyStopped(range);
+            }
+        }
+    }
+
+    private void copyStopped(final RecordedRange range) throws IOException
+    {
+        final TermCopier copier = copierOf(range);
+        long position = Math.max(range.startPosition(), copied.get(range.recordingId()));
+        while (position < range.endPosition())
+        {
+            copy(copier, position, false);
+            position = TermCopier.endOfTerm(position);
+            copied.put(range.recordingId(), position);
+        }
+    }
+
+    /** The recording may have grown at both ends, because a rebuilt node fetches its older events later. */
+    private void copyActive(final RecordedRange range) throws IOException
+    {
+        final TermCopier copier = copierOf(range);
+        if (null == archived)
+        {
+            // After a restore, or with another store, the archive lacks the last file of the noted range.
+            final ArchivedRange noted = ArchivedRange.read(purger.recordingsDir());
+            final long lastTerm = noted.to() - EventStream.TERM_LENGTH;
+            archived = lastTerm >= range.startPosition() && copier.isCopied(lastTerm) ? noted : ArchivedRange.NONE;
+        }
+
+        long position = range.startPosition();
+        while (copier.isComplete(position))
+        {
+            if (archived.contains(position))
+            {
+                position = archived.to();
+            }
+            else
             {
                 copy(copier, position, false);
                 position = TermCopier.endOfTerm(position);
-                copied.put(range.recordingId(), position);
-                if (range.isActive())
-                {
-                    status.onPosition(position);
-                }
             }
-            if (range.isActive())
+            if (position >= archived.to())
             {
-                status.onPosition(position);
+                archived = new ArchivedRange(range.startPosition(), position);
+                archived.write(purger.recordingsDir());
             }
+            status.onPosition(position);
         }
+        status.onPosition(position);
     }
 
     /** Days may have passed since the copy, so each file is read again. One that has vanished is written again. */
@@ -142,7 +186,7 @@ public final class EventArchiver extends StoppableLoop
 
     private TermCopier copierOf(final RecordedRange range)
     {
-        return new TermCopier(archive, range, purger.recordingsDir());
+        return new TermCopier(archive, compresses, range, purger.recordingsDir());
     }
 
     /** Waits briefly, because an archive client that outlives the media driver terminates the process. */

@@ -1,6 +1,8 @@
 package io.lockstep.node.storage;
 
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
+import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
@@ -39,6 +41,8 @@ public final class EventPurger
     private final Duration retention;
     private final Supplier<Optional<Instant>> clock;
     private long nextCheckNs = System.nanoTime();
+    /** Since when a replay has prevented a deletion; null if none has. */
+    private Long blockedSinceNs;
 
     /** Has the last word on each deletion. */
     @FunctionalInterface
@@ -70,11 +74,15 @@ public final class EventPurger
     /** Deletes expired segments. Returns at once unless the next check is due. */
     public void purge()
     {
-        UncheckedIo.run(() -> purge((range, from, to) -> true));
+        UncheckedIo.run(() -> purge((range, from, to) -> true, false));
     }
 
-    /** As {@link #purge()}. No Aeron client is open while the guard runs, so it may block. */
-    void purge(final Guard guard) throws IOException
+    /**
+     * As {@link #purge()}. No Aeron client is open while the guard runs, so it may block.
+     *
+     * @param hasArchive whether a reader that is evicted from the node finds the deleted events elsewhere.
+     */
+    void purge(final Guard guard, final boolean hasArchive) throws IOException
     {
         final long position = unneededPosition.getAsLong();
         final Optional<Instant> now = clock.get();
@@ -85,9 +93,39 @@ public final class EventPurger
         for (final RecordedRange range : ranges())
         {
             redate(range, now.get().toEpochMilli());
-            purge(range, position, now.get().toEpochMilli() - retention.toMillis(), guard);
+            try
+            {
+                purge(range, position, now.get().toEpochMilli() - retention.toMillis(), guard);
+            }
+            catch (final ArchiveException ex)
+            {
+                if (hasArchive && ErrorClassifier.isBlockedByReplay(ex))
+                {
+                    onBlockedByReplay(range);
+                }
+                throw ex;
+            }
         }
+        blockedSinceNs = null;
         nextCheckNs = System.nanoTime() + Math.min(LONGEST_PAUSE_NS, retention.toNanos() / CHECKS_PER_RETENTION);
+    }
+
+    /** A reader that hangs would keep its events for ever. Aeron can stop only all replays, so the others fail over. */
+    private void onBlockedByReplay(final RecordedRange range)
+    {
+        if (null == blockedSinceNs)
+        {
+            blockedSinceNs = System.nanoTime();
+        }
+        else if (System.nanoTime() - blockedSinceNs >= Math.min(LONGEST_PAUSE_NS, retention.toNanos()))
+        {
+            LOG.warn("a reader holds up the deletion of archived events; stopping the replays of this node's events");
+            try (AeronArchive archive = archiveConnector.get())
+            {
+                archive.stopAllReplays(range.recordingId());
+            }
+            blockedSinceNs = null;
+        }
     }
 
     List<RecordedRange> ranges()

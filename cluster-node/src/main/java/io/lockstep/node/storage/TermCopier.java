@@ -19,6 +19,7 @@ import java.nio.file.Path;
 final class TermCopier
 {
     private final EventArchive archive;
+    private final boolean compresses;
     private final RecordedRange range;
     private final SegmentFiles segments;
     private final StoredRecording recording;
@@ -28,8 +29,10 @@ final class TermCopier
         void onEvent(DirectBuffer buffer, int offset, int length);
     }
 
-    TermCopier(final EventArchive archive, final RecordedRange range, final Path recordingsDir)
+    TermCopier(
+        final EventArchive archive, final boolean compresses, final RecordedRange range, final Path recordingsDir)
     {
+        this.compresses = compresses;
         this.archive = archive;
         this.range = range;
         segments = new SegmentFiles(
@@ -62,10 +65,12 @@ final class TermCopier
         {
             return;
         }
-        final long[] last = isComplete(from) ? boundary(endOfTerm(from)) : null;
-        final EventFileName name =
-            null == last ? null : new EventFileName(from / EventStream.TERM_LENGTH, first[0], first[1], last[1]);
-        if (null == name || !Files.exists(archive.path(name)))
+        final EventFileName name = findCopy(from, first);
+        if (null == name && compresses)
+        {
+            archive.writeCompressed(collect(from));
+        }
+        else if (null == name)
         {
             archive.write(collect(from));
         }
@@ -73,6 +78,20 @@ final class TermCopier
         {
             archive.confirm(name);
         }
+    }
+
+    /** Whether the archive has the file that {@link #copy} would write for a complete term. */
+    boolean isCopied(final long from) throws IOException
+    {
+        return isComplete(from) && null != findCopy(from, boundary(from));
+    }
+
+    private EventFileName findCopy(final long from, final long[] first) throws IOException
+    {
+        final long[] last = null != first && isComplete(from) ? boundary(endOfTerm(from)) : null;
+        final EventFileName name =
+            null == last ? null : new EventFileName(from / EventStream.TERM_LENGTH, first[0], first[1], last[1]);
+        return null != name && Files.exists(archive.path(name)) ? name : null;
     }
 
     /** Returns the eventSeq and the hash of the event at a position, or null if padding is there. */

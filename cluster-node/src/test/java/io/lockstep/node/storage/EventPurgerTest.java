@@ -3,6 +3,7 @@ package io.lockstep.node.storage;
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.ArchivingMediaDriver;
@@ -63,6 +64,7 @@ class EventPurgerTest
     private long chainHash;
     private final EventArchiveStatus status = new EventArchiveStatus();
     private long unneeded;
+    private boolean compresses;
     private Supplier<Optional<Instant>> clock = () -> Optional.of(Instant.now());
 
     @BeforeEach
@@ -158,7 +160,7 @@ class EventPurgerTest
 
     private EventArchiver archiver(final EventArchive store)
     {
-        return new EventArchiver(store, new EventPurger(folder.resolve("archive").toFile(),
+        return new EventArchiver(store, compresses, new EventPurger(folder.resolve("archive").toFile(),
             () -> AeronArchive.connect(client()), () -> unneeded, Duration.ZERO, clock), () -> publication.position(),
             status);
     }
@@ -199,6 +201,65 @@ class EventPurgerTest
         archiver.runRound();
         assertEquals(3L * FILE_LENGTH, archive.getStartPosition(recordingId));
         assertEquals(eventSeq, store.read(store.history(0, 3, chainHash).getLast()).lastSeq());
+    }
+
+    @Test
+    void shouldAcceptTheFilesOfANodeWithTheOtherFormat() throws IOException
+    {
+        final EventArchive store = mountedStore();
+        fill(FILE_LENGTH + 1);
+        archiver(store).runRound();
+        fill(2L * FILE_LENGTH + 1);
+        compresses = true;
+        archiver(store).runRound();
+
+        compresses = false;
+        unneeded = publication.position();
+        archiver(store).runRound();
+
+        assertEquals(2L * FILE_LENGTH, archive.getStartPosition(recordingId));
+        assertEquals(List.of(true, false),
+            store.files().stream().map((file) -> file.toFile().length() > FILE_LENGTH / 2).toList());
+        assertEquals(eventSeq, store.read(store.history(0, 2, chainHash).getLast()).lastSeq());
+    }
+
+    @Test
+    void shouldNotVisitArchivedTermsAfterARestartUnlessTheStoreIsAnother() throws IOException
+    {
+        fill(2L * FILE_LENGTH + 1);
+        final EventArchive store = mountedStore();
+        archiver(store).runRound();
+        fill(3L * FILE_LENGTH + 1);
+        Files.delete(store.files().get(0));
+
+        archiver(store).runRound();
+        assertEquals(2, store.files().size(), "it has not looked for the first file");
+        assertEquals(3L * FILE_LENGTH, status.position());
+
+        Files.delete(store.files().get(1));
+        archiver(store).runRound();
+        assertEquals(3, store.files().size());
+    }
+
+    @Test
+    void shouldEvictAReaderThatHangsInArchivedEvents() throws IOException
+    {
+        fill(2L * FILE_LENGTH + 1);
+        final EventArchiver archiver = archiver(mountedStore());
+        unneeded = publication.position();
+        try (AeronArchive client = AeronArchive.connect(client());
+            Subscription reader = client.replay(recordingId, 0, Long.MAX_VALUE, "aeron:ipc", 77))
+        {
+            Await.until("the replay has begun", reader::isConnected);
+            archiver.runRound();
+            assertEquals(0, archive.getStartPosition(recordingId));
+
+            Await.until("the events are deleted", () ->
+            {
+                archiver.runRound();
+                return 2L * FILE_LENGTH == archive.getStartPosition(recordingId);
+            });
+        }
     }
 
     @Test

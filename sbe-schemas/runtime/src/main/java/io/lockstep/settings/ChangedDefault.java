@@ -76,6 +76,10 @@ public enum ChangedDefault
     EVENT_ARCHIVE("event.archive", "", V0_8, "none", "a folder",
         "the events fill the nodes' disks, or their retention deletes the only copy",
         "[Set one up](archive.md#set-it-up)"),
+    ARCHIVE_COMPRESSION("events.archive.compress", "node", V0_8, "false", "true",
+        "the event archive takes several times the space",
+        "Upgrade every reader of the archive, also your own `EventTail`. " +
+        "Release 0.7.0 rejects the key, and cannot read the compressed files"),
     CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
         "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback");

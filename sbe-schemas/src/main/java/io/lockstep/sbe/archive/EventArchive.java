@@ -4,7 +4,9 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -64,9 +66,11 @@ public record EventArchive(Path dir)
     public EventFile read(final EventFileName name) throws IOException
     {
         final Path path = path(name);
-        try (InputStream in = Files.newInputStream(path))
+        // The size is the open file's, because a writer of the other format may replace it meanwhile.
+        try (SeekableByteChannel channel = Files.newByteChannel(path))
         {
-            final byte[] bytes = new byte[(int)Math.min(Files.size(path), EventFile.MAX_LENGTH)];
+            final InputStream in = Channels.newInputStream(channel);
+            final byte[] bytes = new byte[(int)Math.min(channel.size(), EventFile.MAX_LENGTH)];
             int length = 0;
             // The JDK copies through a direct buffer as large as the request, and keeps it for the thread's life.
             for (int count = 1; count > 0; length += count)
@@ -90,8 +94,19 @@ public record EventArchive(Path dir)
     /** Adds a file unless it exists. It appears whole or not at all, and is durable on return. */
     public void write(final EventFile file) throws IOException
     {
+        write(file.name(), file.bytes());
+    }
+
+    /** As {@link #write}, in the format that release 0.7.0 cannot read. */
+    public void writeCompressed(final EventFile file) throws IOException
+    {
+        write(file.name(), file.compressedBytes());
+    }
+
+    private void write(final EventFileName name, final ByteBuffer bytes) throws IOException
+    {
         requireMounted();
-        final Path path = path(file.name());
+        final Path path = path(name);
         if (!Files.isDirectory(path.getParent()))
         {
             Files.createDirectories(path.getParent());
@@ -101,11 +116,10 @@ public record EventArchive(Path dir)
         {
             try (FileOutputStream out = new FileOutputStream(temporary.toFile()))
             {
-                final ByteBuffer bytes = file.bytes();
                 out.write(bytes.array(), 0, bytes.limit());
                 out.getFD().sync();
             }
-            // A writer that wins the race after this check has written the same bytes.
+            // A writer that wins the race after this check has written the same events.
             if (!Files.exists(path))
             {
                 Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
@@ -115,7 +129,7 @@ public record EventArchive(Path dir)
         {
             Files.deleteIfExists(temporary);
         }
-        confirm(file.name());
+        confirm(name);
     }
 
     /** Fsyncs a file, even another node's, and reads it back. */
@@ -201,20 +215,47 @@ public record EventArchive(Path dir)
     /** Returns every file in the archive's numbered folders, by term, except those that are still being written. */
     public List<Path> files() throws IOException
     {
-        requireMounted();
         final List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(dir, "[0-9]".repeat(FOLDER_DIGITS)))
+        for (final Path folder : foldersNewestFirst())
         {
-            for (final Path folder : folders)
+            try (Stream<Path> inFolder = Files.list(folder))
             {
-                try (Stream<Path> inFolder = Files.list(folder))
-                {
-                    inFolder.filter((file) -> !file.toString().endsWith(TEMPORARY)).forEach(files::add);
-                }
+                inFolder.filter((file) -> !file.toString().endsWith(TEMPORARY)).forEach(files::add);
             }
         }
         Collections.sort(files);
         return files;
+    }
+
+    /**
+     * Returns the newest files of any history that begin no later than an event, newest first. It lists no folder
+     * before theirs.
+     */
+    public List<EventFileName> newestUpTo(final long eventSeq, final int limit) throws IOException
+    {
+        final List<EventFileName> names = new ArrayList<>();
+        for (final Path folder : foldersNewestFirst())
+        {
+            if (names.size() < limit)
+            {
+                list(folder).values().stream().flatMap(List::stream).filter((name) -> name.firstSeq() <= eventSeq)
+                    .forEach(names::add);
+            }
+        }
+        return names.stream().sorted(Comparator.comparingLong(EventFileName::firstSeq).reversed()).limit(limit)
+            .toList();
+    }
+
+    private List<Path> foldersNewestFirst() throws IOException
+    {
+        requireMounted();
+        final List<Path> folders = new ArrayList<>();
+        try (DirectoryStream<Path> numbered = Files.newDirectoryStream(dir, "[0-9]".repeat(FOLDER_DIGITS)))
+        {
+            numbered.forEach(folders::add);
+        }
+        folders.sort(Comparator.reverseOrder());
+        return folders;
     }
 
     private static Map<Long, List<EventFileName>> list(final Path folder) throws IOException

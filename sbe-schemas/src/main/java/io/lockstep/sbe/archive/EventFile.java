@@ -8,11 +8,14 @@ import io.lockstep.sbe.event.GenesisRecordedDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -23,11 +26,16 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * | "LSEVENTS" | version 4 | count 4 | firstSeq 8 | startPosition 8 | firstHash 8 | lastHash 8 |
  * | length 4 | event | length 4 | event | ... | SHA-256 of all earlier bytes |
  * </pre>
+ * A compressed file has version 2, and the same header and name:
+ * <pre>
+ * | header | length of the uncompressed file 4 | output of {@link EventCompressor} | SHA-256 of all earlier bytes |
+ * </pre>
  */
 public final class EventFile
 {
     private static final byte[] MAGIC = "LSEVENTS".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
+    private static final int COMPRESSED_VERSION = 2;
     private static final int VERSION_OFFSET = 8;
     private static final int COUNT_OFFSET = 12;
     private static final int FIRST_SEQ_OFFSET = 16;
@@ -36,11 +44,12 @@ public final class EventFile
     private static final int LAST_HASH_OFFSET = 40;
     private static final int HEADER_LENGTH = 48;
     private static final int DIGEST_LENGTH = 32;
-    private static final int MIN_EVENT_LENGTH =
-        MessageHeaderDecoder.ENCODED_LENGTH + EventHeaderDecoder.ENCODED_LENGTH + EventChain.HASH_LENGTH;
+    private static final int COMPRESSED_OFFSET = HEADER_LENGTH + Integer.BYTES;
     private static final int CHAIN_ID_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + GenesisRecordedDecoder.chainIdEncodingOffset();
 
+    static final int MIN_EVENT_LENGTH =
+        MessageHeaderDecoder.ENCODED_LENGTH + EventHeaderDecoder.ENCODED_LENGTH + EventChain.HASH_LENGTH;
     /** An event takes less room in a file than its frame takes in the term. */
     static final int MAX_LENGTH = HEADER_LENGTH + EventStream.TERM_LENGTH + EventStream.MTU_LENGTH + DIGEST_LENGTH;
 
@@ -63,17 +72,64 @@ public final class EventFile
      */
     static EventFile of(final byte[] bytes, final int fileLength, final Object origin) throws DamagedArchiveException
     {
-        final EventFile file = new EventFile(bytes, fileLength);
-        final String problem = file.verify();
+        final EventFile stored = new EventFile(bytes, fileLength);
+        require(stored.verifyEnvelope(), origin);
+        try
+        {
+            return (VERSION == stored.version() ? stored : stored.expand()).verified(origin);
+        }
+        catch (final DataFormatException ex)
+        {
+            throw new DamagedArchiveException(origin + " cannot be decompressed: " + ex.getMessage());
+        }
+    }
+
+    private static void require(final String problem, final Object origin) throws DamagedArchiveException
+    {
         if (null != problem)
         {
             throw new DamagedArchiveException(origin + " " + problem);
         }
-        file.rewind();
-        return file;
     }
 
-    private String verify()
+    private EventFile verified(final Object origin) throws DamagedArchiveException
+    {
+        require(verifyEvents(), origin);
+        rewind();
+        return this;
+    }
+
+    private int version()
+    {
+        return buffer.getInt(VERSION_OFFSET, LITTLE_ENDIAN);
+    }
+
+    private EventFile expand() throws DataFormatException
+    {
+        final int fileLength = end < COMPRESSED_OFFSET ? 0 : buffer.getInt(HEADER_LENGTH, LITTLE_ENDIAN);
+        if (fileLength < HEADER_LENGTH + DIGEST_LENGTH || fileLength > MAX_LENGTH)
+        {
+            throw new DataFormatException("its uncompressed length must be from " + (HEADER_LENGTH + DIGEST_LENGTH) +
+                " to " + MAX_LENGTH + ", not " + fileLength);
+        }
+
+        final EventFile file = new EventFile(new byte[fileLength], fileLength);
+        file.buffer.putBytes(0, buffer, 0, HEADER_LENGTH);
+        file.buffer.putInt(VERSION_OFFSET, VERSION, LITTLE_ENDIAN);
+        final Inflater input = new Inflater();
+        try
+        {
+            input.setInput(buffer.byteArray(), COMPRESSED_OFFSET, end - COMPRESSED_OFFSET);
+            new EventCompressor().expand(input, name().firstHash(), file.buffer, HEADER_LENGTH, file.end);
+            return file;
+        }
+        finally
+        {
+            input.end();
+        }
+    }
+
+    private String verifyEnvelope()
     {
         final byte[] bytes = buffer.byteArray();
         if (end < HEADER_LENGTH)
@@ -88,8 +144,8 @@ public final class EventFile
         {
             return "is truncated or changed: its SHA-256 is wrong";
         }
-        final int version = buffer.getInt(VERSION_OFFSET, LITTLE_ENDIAN);
-        return VERSION == version ? verifyEvents() : "has format " + version + ", and this release reads " + VERSION;
+        return VERSION == version() || COMPRESSED_VERSION == version() ? null :
+            "has format " + version() + ", and this release reads " + VERSION + " and " + COMPRESSED_VERSION;
     }
 
     private String verifyEvents()
@@ -208,9 +264,23 @@ public final class EventFile
         return position;
     }
 
+    /** The uncompressed file. */
     ByteBuffer bytes()
     {
+        buffer.putBytes(end, digest(buffer.byteArray(), end));
         return ByteBuffer.wrap(buffer.byteArray(), 0, buffer.capacity());
+    }
+
+    /** The compressed file, unless that is longer. So no file exceeds {@link #MAX_LENGTH}. */
+    ByteBuffer compressedBytes()
+    {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.writeBytes(ByteBuffer.allocate(COMPRESSED_OFFSET).order(LITTLE_ENDIAN)
+            .put(buffer.byteArray(), 0, HEADER_LENGTH).putInt(buffer.capacity())
+            .putInt(VERSION_OFFSET, COMPRESSED_VERSION).array());
+        new EventCompressor().compress(buffer, HEADER_LENGTH, end, out);
+        out.writeBytes(digest(out.toByteArray(), out.size()));
+        return out.size() < buffer.capacity() ? ByteBuffer.wrap(out.toByteArray()) : bytes();
     }
 
     /** Collects the events of one file. */
@@ -249,8 +319,7 @@ public final class EventFile
         public EventFile build(final Object origin) throws DamagedArchiveException
         {
             buffer.putInt(COUNT_OFFSET, count, LITTLE_ENDIAN);
-            buffer.putBytes(end, digest(buffer.byteArray(), end));
-            return of(buffer.byteArray(), end + DIGEST_LENGTH, origin);
+            return new EventFile(buffer.byteArray(), end + DIGEST_LENGTH).verified(origin);
         }
     }
 }

@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
@@ -70,10 +69,7 @@ public final class ClusterEventSource implements EventSource
         final EventArchive archive = new EventArchive(eventArchive);
         try
         {
-            for (final EventFileName name : archive.files().stream()
-                .map((file) -> EventFileName.parse(file.getFileName().toString()))
-                .filter((name) -> null != name && name.firstSeq() <= eventSeq)
-                .sorted(Comparator.comparingLong(EventFileName::firstSeq).reversed()).limit(MAX_PROBES).toList())
+            for (final EventFileName name : archive.newestUpTo(eventSeq, MAX_PROBES))
             {
                 final EventFile file = archive.read(name);
                 file.next();
