@@ -14,6 +14,7 @@ import org.agrona.BitUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -140,6 +142,21 @@ public final class CatalogImage
     public byte[] bytes()
     {
         return bytes.clone();
+    }
+
+    /** Returns the content without the entries of deleted recordings, but with the given ones and the last one. */
+    public CatalogImage withoutDeleted(final Set<Long> keptIds) throws DamagedFileException
+    {
+        final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        kept.write(bytes, 0, HEADER_LENGTH);
+        entries.forEach((id, entry) ->
+        {
+            if (!entry.isDeleted || keptIds.contains(id) || id.equals(entries.lastKey()))
+            {
+                kept.write(bytes, entry.offset, entry.length);
+            }
+        });
+        return new CatalogImage(archiveDir, kept.toByteArray());
     }
 
     /** The recordings that are not deleted, oldest first. */

@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.FrameDescriptor;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -14,7 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -25,8 +29,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 public final class RecordingLogImage
 {
     public static final String FILE = RecordingLog.RECORDING_LOG_FILE_NAME;
+    static final int ENTRY_LENGTH = 64;
 
-    private static final int ENTRY_LENGTH = 64;
     private static final int SERVICE = ClusteredServiceContainer.Configuration.SERVICE_ID_DEFAULT;
     private static final int CONSENSUS_MODULE = ConsensusModule.Configuration.SERVICE_ID;
 
@@ -168,7 +172,7 @@ public final class RecordingLogImage
         return terms.tailMap(termId, false).values().stream().mapToLong(Entry::termBase).min().orElse(Long.MAX_VALUE);
     }
 
-    /** The valid snapshots, newest first. Those of them that are purged stay in the list. */
+    /** The valid snapshots, newest first. Purged ones stay in the list until they are pruned. */
     public List<Snapshot> snapshots()
     {
         return List.copyOf(snapshots);
@@ -182,6 +186,35 @@ public final class RecordingLogImage
             .forEach((entry) -> buffer.putInt(entry.offset + RecordingLog.ENTRY_TYPE_OFFSET,
             entry.type | RecordingLog.ENTRY_TYPE_INVALID_FLAG, LITTLE_ENDIAN));
         return buffer.byteArray();
+    }
+
+    /** The recordings that the entries name. */
+    public List<Long> recordingIds()
+    {
+        return entries.stream().map(Entry::recordingId).toList();
+    }
+
+    /**
+     * Returns the content without what is purged. The two newest valid snapshots stay, and so does every term from that
+     * of the oldest remaining snapshot on.
+     *
+     * @param isPurged tests a recording's id. A snapshot goes only if all of its recordings are purged.
+     * @param termEnd a term goes only if it has ended before this position.
+     */
+    public RecordingLogImage withoutPurged(final LongPredicate isPurged, final long termEnd) throws DamagedFileException
+    {
+        final long older = snapshots.stream().mapToLong(Snapshot::logPosition).distinct().skip(1).findFirst().orElse(0);
+        final Set<Long> keptSnapshots = entries.stream()
+            .filter((it) -> !it.isTerm() && (it.logPosition >= older || !isPurged.test(it.recordingId)))
+            .map(Entry::logPosition).collect(Collectors.toSet());
+        final Entry termAtEnd = termAt(termEnd - 1);
+        final long firstTermId = entries.stream().filter((it) -> !it.isTerm() && keptSnapshots.contains(it.logPosition))
+            .mapToLong(Entry::termId).reduce(null == termAtEnd ? 0 : termAtEnd.termId, Math::min);
+
+        final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        entries.stream().filter((it) -> it.isTerm() ? it.termId >= firstTermId : keptSnapshots.contains(it.logPosition))
+            .forEach((it) -> kept.write(bytes, it.offset, ENTRY_LENGTH));
+        return new RecordingLogImage(kept.toByteArray());
     }
 
     /**

@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides whether a node may start on its data. Intact data may, and so may an empty folder if no peer has a log. A
  * node that has lost data waits until the others have elected a leader without it, because that leader has every
- * committed entry. It then sets its data aside, and {@linkplain CatchUpMarker catches up} before it votes.
+ * committed entry. It then sets its data aside, and {@linkplain CatchUpMarker catches up} before it votes. So
+ * does a node whose log ends before the leader's begins.
  * <p>
  * One thread polls; any thread may read the standing.
  */
@@ -124,11 +125,18 @@ final class DataGate
     /** A whole folder of an earlier day is consistent in itself, so only a comparison with the peers can tell. */
     private String pollIntact()
     {
-        if (isAheadOfLeader())
+        final NodeStatus leader = leaderStatus();
+        if (isAheadOf(leader))
         {
             final String conflict = TruncationGuard.describeConflict(dataDir, finding.committedPosition());
             storage.status().onDamage(DAMAGE_KEY, conflict);
             return "does not join, because " + conflict;
+        }
+
+        final String gap = PurgedLogDetector.findGap(configuration, leader, finding::logEnd);
+        if (null != gap)
+        {
+            return pollBehind(leader, gap);
         }
 
         seenPosition = Math.max(seenPosition, storage.positionSeenByPeers());
@@ -140,9 +148,25 @@ final class DataGate
             "node at " + seenPosition + ", so the folder is an old one", finding.committedPosition()));
     }
 
-    private boolean isAheadOfLeader()
+    /** Nothing is damaged. But the node gives up entries that it has acknowledged, so it counts as having lost them. */
+    private String pollBehind(final NodeStatus leader, final String gap)
     {
-        final NodeStatus leader = leaderStatus();
+        final String obstacle = obstacleToCopy(leader, finding);
+        if (null != obstacle)
+        {
+            return "cannot catch up: " + gap + ". " + obstacle;
+        }
+
+        NodeLog.LOG.warn("node {} rebuilds itself, because {}", configuration.nodeId(), gap);
+        new VoteKeeper(dataDir).keep();
+        marker.markLoss(gap);
+        setAside();
+        finding = Finding.EMPTY;
+        return null;
+    }
+
+    private boolean isAheadOf(final NodeStatus leader)
+    {
         // RestoreGuard has the advice for another restore.
         return null != leader && !RestoreGuard.isOfOtherRestore(dataDir, leader.raft().restoreId()) &&
             (committedPosition(leader) < finding.committedPosition() ||
@@ -228,18 +252,15 @@ final class DataGate
         final long neededBytes = State.TAIL_LOST == loss.state() ? 0 : NodeRebuilder.sizeOfCopy(dataDir);
         if (dataDir.toFile().getUsableSpace() < neededBytes)
         {
-            return "A new copy needs " + (neededBytes >> 20) + " MB beside the damaged one. Free that much, or move " +
+            return "A new copy needs " + (neededBytes >> 20) + " MB beside the present one. Free that much, or move " +
                 "the content of " + dataDir + " to another disk";
         }
         return null;
     }
 
-    /** The status of a leader that a majority follows without this node; null if there is none. */
     private NodeStatus leaderStatus()
     {
-        return NodeStatus.leadership(configuration.members().stream()
-            .map((member) -> member == configuration.self() ? NodeStatus.SILENT : PeerHttpClient.status(member))
-            .toList()).confirmed().orElse(null);
+        return PeerHttpClient.leaderOfPeers(configuration);
     }
 
     /** The applied position of an earlier release's leader is as good, because it has applied its term's start. */

@@ -17,11 +17,13 @@ import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.StatusServer;
 import io.lockstep.node.clock.ClockMonitor;
 import io.lockstep.node.clock.ClockSettings;
 import io.lockstep.node.clock.MajorityClock;
 import io.lockstep.node.integrity.HistoryFetcher;
 import io.lockstep.node.integrity.IntegrityStatus;
+import io.lockstep.node.integrity.MetadataPruner;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.AbortedSnapshotPurger;
 import io.lockstep.node.storage.DiskPurger;
@@ -96,6 +98,7 @@ public final class ExchangeNode implements AutoCloseable
     private FailureDetector failureDetector;
     private HostLossDetector hostLossDetector;
     private JoinStallDetector joinStallDetector;
+    private PurgedLogDetector purgedLogDetector;
     private LeaderMover leaderMover;
     private ClockMonitor clockMonitor;
     private RebuildReporter rebuildReporter;
@@ -137,6 +140,7 @@ public final class ExchangeNode implements AutoCloseable
             {
                 ElectionJoinGate.passNow(configuration, storage);
             }
+            MetadataPruner.prune(configuration.dataDir());
             integrity = new IntegrityGuard(configuration, storage, failed::countDown);
             final NodeContexts contexts = new NodeContexts(
                 configuration, principals, watch, integrity.watching(new FatalEntryReporter(configuration.dataDir(),
@@ -156,6 +160,7 @@ public final class ExchangeNode implements AutoCloseable
                 HistoryRetention.of(configuration, status::unneededEventPosition, clock::confirmedTime));
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
+            new VoteKeeper(configuration.dataDir()).restore();
             consensusModule = contexts.launchConsensusModule(status::featureLevel, clock);
             launchService(contexts, service.create(status, eventDisk, principals::admits));
             backgroundSnapshot = newBackgroundSnapshot(contexts);
@@ -306,9 +311,11 @@ public final class ExchangeNode implements AutoCloseable
         }
         diskPurge = new DiskPurger(
             contexts.clusterDir(), contexts::connectArchive, divergenceMonitor::slowestLogPosition,
-            null == archiveDir ? events : null, new AbortedSnapshotPurger(status, contexts::connectArchive));
+            configuration.upkeep().peerLogBytes(), null == archiveDir ? events : null,
+            new AbortedSnapshotPurger(status, contexts::connectArchive));
         diskPurge.start();
         historyFetcher.start();
+        statusPages.server().page(PurgedLogDetector.PAGE, StatusServer.TEXT, () -> diskPurge.logStart() + "\n");
     }
 
     private SnapshotScheduler newSnapshotSchedule(final LatestSnapshotTracker snapshots)
@@ -396,6 +403,10 @@ public final class ExchangeNode implements AutoCloseable
         leaderMover.start(statusPages.server());
         clockMonitor = new ClockMonitor(clock, consensus);
         clockMonitor.start();
+        purgedLogDetector = new PurgedLogDetector(
+            configuration, () -> status.isStarted() && !counters.isElectionClosed(),
+            () -> Math.max(integrity.appendedPosition(), status.logPosition()), failed::countDown);
+        purgedLogDetector.start();
     }
 
     private void abandon(final ConsensusInternals consensus, final ConsensusInternals.Leader leader, final String why)
@@ -555,8 +566,8 @@ public final class ExchangeNode implements AutoCloseable
             integrity.stopScrub();
         }
         CloseHelper.quietCloseAll(
-            failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge, eventArchiver,
-            snapshotSchedule, backgroundSnapshot, historyFetcher, clockMonitor);
+            purgedLogDetector, failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge,
+            eventArchiver, snapshotSchedule, backgroundSnapshot, historyFetcher, clockMonitor);
     }
 
     private static void linger(final long durationNs)

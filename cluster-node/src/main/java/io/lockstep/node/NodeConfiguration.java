@@ -105,9 +105,6 @@ public record NodeConfiguration(
         "added to events.keep.days, for a retention of less than a day");
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
         "folder of the event archive; the node copies its events there, and deletes none that are not in it");
-    private static final Setting<Boolean> ARCHIVE_COMPRESSION = KEYS.add(
-        ChangedDefault.ARCHIVE_COMPRESSION, Rule.flag(),
-        "whether the node compresses the files that it adds to the event archive; release 0.7.0 cannot read those");
     private static final Setting<Long> PEER_LOG = KEYS.add(
         "log.keep.for.peers.mb", Rule.number(0, 1L << 30, "MB"), Long.toString(Upkeep.DEFAULT_PEER_LOG_BYTES >> 20),
         "log that the node keeps before its two snapshots for a peer that is down or behind, 0 for unlimited; " +
@@ -116,6 +113,9 @@ public record NodeConfiguration(
         "scrub.mb.per.second", Rule.number(0, 10_000, "MB/s"), Long.toString(Upkeep.DEFAULT_SCRUB_RATE),
         "rate at which the node reads its files in the background to find and repair damage; 0 for no scrub");
     private static final Setting<Defaults> DEFAULTS = KEYS.addDefaults();
+    private static final Setting<Boolean> ARCHIVE_COMPRESSION = KEYS.add(
+        ChangedDefault.ARCHIVE_COMPRESSION, Rule.flag(),
+        "whether the node compresses the files that it adds to the event archive; release 0.7.0 cannot read those");
     private static final Setting<Boolean> CREATES_CLUSTER = KEYS.add(ChangedDefault.CLUSTER_CREATION, Rule.flag(),
         "whether a node without data creates a cluster if no peer has a log. Otherwise that needs the file " +
         CreationMarker.FILE + " in data.dir, so nodes that have all lost their disks wait for a restore");
@@ -217,8 +217,8 @@ public record NodeConfiguration(
         /** Sentinel: events are never deleted. */
         public static final Duration FOR_EVER = EventPurger.FOR_EVER;
         /** Takes no snapshots and deletes no events. */
-        public static final Upkeep NONE =
-            new Upkeep(Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER, null, DEFAULT_SCRUB_RATE, false, DEFAULT_PEER_LOG_BYTES);
+        public static final Upkeep NONE = new Upkeep(
+            Duration.ZERO, SnapshotMode.PAUSE, FOR_EVER, null, DEFAULT_SCRUB_RATE, false, DEFAULT_PEER_LOG_BYTES);
 
         private static Upkeep of(final SettingValues values)
         {

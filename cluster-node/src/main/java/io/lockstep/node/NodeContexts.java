@@ -28,7 +28,7 @@ import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.SetupFrameResender;
-import io.lockstep.aeronpatch.UncommittedLogTruncator;
+import io.lockstep.aeronpatch.TermEndCache;
 import io.lockstep.aeronpatch.VerifyingReplayBuffer;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
@@ -160,11 +160,6 @@ final class NodeContexts implements StorageContext
         return consensusTasks;
     }
 
-    private long termEnd(final long leadershipTermId)
-    {
-        return UncommittedLogTruncator.end(UncommittedLogTruncator.terms(clusterDir), leadershipTermId);
-    }
-
     MediaDriver.Context mediaDriver()
     {
         final String directory = configuration.aeronDirectoryName();
@@ -190,7 +185,8 @@ final class NodeContexts implements StorageContext
             .termBufferSparseFile(true)
             .spiesSimulateConnection(true)
             .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> new DatagramLengthFilter(
-                channel, dispatcher, status, ctx, wakeupGroup, new CanvassPositionLimiter(this::termEnd)))
+                channel, dispatcher, status, ctx, wakeupGroup,
+                new CanvassPositionLimiter(new TermEndCache(clusterDir))))
             .errorHandler(errorHandler)
             .terminationHook(terminationHook);
     }

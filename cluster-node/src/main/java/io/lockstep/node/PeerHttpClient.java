@@ -39,6 +39,14 @@ public final class PeerHttpClient
         return NodeStatus.parse(get(member, "/status"));
     }
 
+    /** The status of a leader that a majority follows without this node; null if there is none. */
+    static NodeStatus leaderOfPeers(final NodeConfiguration configuration)
+    {
+        return NodeStatus.leadership(configuration.members().stream()
+            .map((member) -> member == configuration.self() ? NodeStatus.SILENT : status(member))
+            .toList()).confirmed().orElse(null);
+    }
+
     /** @throws IOException if the node does not answer; a FileNotFoundException if it has no such page. */
     public static String require(final NodeConfiguration.Member member, final String path) throws IOException
     {

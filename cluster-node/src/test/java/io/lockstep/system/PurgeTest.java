@@ -1,6 +1,8 @@
 package io.lockstep.system;
 
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.aeronpatch.VoteFile;
+import io.lockstep.node.integrity.SetAsideStore;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
@@ -19,9 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -63,6 +69,7 @@ class PurgeTest
                 takeSnapshot(cluster, client);
             }
             takeSnapshot(cluster, client);
+            Await.until("old snapshots go meanwhile", () -> 2 * 2 + 2 == recordingCount(cluster, present));
             assertTrue(Files.exists(first), "the node that is away needs the beginning");
 
             cluster.start(away);
@@ -76,6 +83,51 @@ class PurgeTest
             cluster.start(away);
             cluster.awaitReady();
             assertSame(cluster, trading);
+        }
+    }
+
+    @Test
+    void shouldPurgeWithoutANodeThatStaysDownAndRebuildItWhenItReturns() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.prepare(NODES))
+        {
+            cluster.configure(Map.of("log.keep.for.peers.mb", "1"));
+            IntStream.range(0, NODES).forEach(cluster::start);
+            final int away = (cluster.awaitReady() + 1) % NODES;
+            final List<Integer> others = List.of((away + 1) % NODES, (away + 2) % NODES);
+            final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
+            new TestTrading(client).setUp();
+            cluster.awaitEvent(cluster.node(cluster.awaitReady()).status().eventSeq());
+            final List<Path> firstFiles = others.stream().map((id) -> firstLogFile(cluster, id)).toList();
+
+            cluster.stop(away);
+            fillLog(client);
+            new TestTrading(client).limit(1001, Side.SELL, 5_000_000, 10_000, "rests");
+            takeSnapshot(cluster, client);
+            takeSnapshot(cluster, client);
+            others.forEach((id) -> Await.until("two snapshots", () -> cluster.node(id).snapshotCount() >= 2));
+            others.forEach(cluster::stop);
+            others.forEach(cluster::start);
+            Await.until("peers that have never reached it purge", () -> firstFiles.stream().noneMatch(Files::exists));
+            cluster.awaitReady();
+
+            others.forEach(cluster::stop);
+            cluster.start(away);
+            others.forEach(cluster::start);
+            Await.until("a node that has started before the leader stops", cluster.node(away)::hasFailed);
+            cluster.stop(away);
+            cluster.awaitReady();
+            final Path clusterDir = cluster.dataDir(away).resolve("cluster");
+            final long votedTermId = VoteFile.readTermId(clusterDir) + 20;
+            VoteFile.create(clusterDir, votedTermId);
+
+            cluster.start(away);
+            cluster.awaitReady();
+            assertEquals(1, new SetAsideStore(cluster.dataDir(away)).entries().stream()
+                .filter((entry) -> entry.toString().endsWith("-data")).count());
+            assertEquals(0, cluster.node(away).integrity().repairCount(), "no disk is damaged");
+            assertEquals(votedTermId, VoteFile.readTermId(clusterDir));
+            assertSame(cluster, new TestTrading(cluster.connect(TestPrincipals.GATEWAY)));
         }
     }
 
@@ -182,6 +234,12 @@ class PurgeTest
             assertArrayEquals(
                 cluster.recordedEvents(0).toArray(), cluster.recordedEvents(i).toArray(), "events of node " + i);
         }
+    }
+
+    private static long recordingCount(final TestCluster cluster, final int nodeId)
+    {
+        return Stream.of(cluster.dataDir(nodeId).resolve("archive").toFile().list())
+            .filter((name) -> name.endsWith("-0.rec")).count();
     }
 
     private static Path firstLogFile(final TestCluster cluster, final int nodeId)

@@ -11,6 +11,7 @@ import io.lockstep.node.NodeStorage;
 import io.lockstep.node.PeerHttpClient;
 import io.lockstep.node.integrity.HistoryFetcher;
 import io.lockstep.node.integrity.IntegrityStatus;
+import io.lockstep.node.integrity.MetadataPruner;
 import io.lockstep.node.storage.HistoryProbe;
 import io.lockstep.node.storage.LogPurger;
 import io.lockstep.node.storage.OrphanedSnapshotPurger;
@@ -80,6 +81,7 @@ final class ReplicaFollower implements AutoCloseable
         {
             final NodeConfiguration member = configuration.asMember(folder);
             verifier = new ReplicaVerifier(member, !isSeed, status);
+            MetadataPruner.prune(folder);
             host = new DetachedArchive(member, (ex) -> LOG.warn("{}", ex.toString()));
             local = host.storage().connectArchive();
             log = new LogCopier(nodes, host, local);

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 /**
  * Frees disk space in the background. It deletes snapshots older than the two newest, {@linkplain EventPurger expired
  * events}, and old log segments. The log is kept from the older of the two retained snapshots, or from the slowest
- * member's last known position if that is earlier. A member that was offline can therefore still catch up.
+ * member's last known position if that is earlier. A member that was offline can therefore still catch up, unless it
+ * needs more than a limit.
  */
 public final class DiskPurger extends StoppableLoop
 {
@@ -23,26 +24,36 @@ public final class DiskPurger extends StoppableLoop
 
     private final LogPurger log;
     private final LongSupplier slowestMember;
+    private final long peerLogBytes;
     private final EventPurger events;
     private final AbortedSnapshotPurger failedSnapshots;
 
     /**
      * @param archiveConnector connects to the node's own archive.
      * @param slowestMember supplies the lowest log position of the other members.
+     * @param peerLogBytes how much log is kept only for them.
      * @param events null if the {@link EventArchiver} deletes the expired events.
      */
     public DiskPurger(
         final File clusterDir,
         final Supplier<AeronArchive> archiveConnector,
         final LongSupplier slowestMember,
+        final long peerLogBytes,
         final EventPurger events,
         final AbortedSnapshotPurger failedSnapshots)
     {
         super("disk-purge");
         log = new LogPurger(clusterDir, archiveConnector);
         this.slowestMember = slowestMember;
+        this.peerLogBytes = peerLogBytes;
         this.events = events;
         this.failedSnapshots = failedSnapshots;
+    }
+
+    /** The position at which the log begins; 0 until that is known. */
+    public long logStart()
+    {
+        return log.logStart();
     }
 
     @Override
@@ -53,7 +64,7 @@ public final class DiskPurger extends StoppableLoop
             try
             {
                 failedSnapshots.purge();
-                log.purge(slowestMember.getAsLong());
+                log.purge(slowestMember.getAsLong(), peerLogBytes);
                 if (null != events)
                 {
                     events.purge();

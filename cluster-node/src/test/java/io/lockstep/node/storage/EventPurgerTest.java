@@ -62,7 +62,7 @@ class EventPurgerTest
     private long recordingId = AeronArchive.NULL_POSITION;
     private long eventSeq;
     private long chainHash;
-    private final EventArchiveStatus status = new EventArchiveStatus();
+    private EventArchiveStatus status;
     private long unneeded;
     private boolean compresses;
     private Supplier<Optional<Instant>> clock = () -> Optional.of(Instant.now());
@@ -160,6 +160,7 @@ class EventPurgerTest
 
     private EventArchiver archiver(final EventArchive store)
     {
+        status = new EventArchiveStatus();
         return new EventArchiver(store, compresses, new EventPurger(folder.resolve("archive").toFile(),
             () -> AeronArchive.connect(client()), () -> unneeded, Duration.ZERO, clock), () -> publication.position(),
             status);

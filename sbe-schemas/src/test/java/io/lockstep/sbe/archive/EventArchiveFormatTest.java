@@ -29,7 +29,7 @@ class EventArchiveFormatTest
     private static final int LENGTH_OFFSET = 48;
     private static final int DIGEST_LENGTH = 32;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Long.getLong("lockstep.seed", 1);
     private final Random random = new Random(seed);
     @TempDir
     private Path dir;

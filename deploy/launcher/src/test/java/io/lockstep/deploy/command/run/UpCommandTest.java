@@ -150,7 +150,7 @@ class UpCommandTest
         assertEquals("kafka.compression changes from lz4 to gzip", said.get(2));
         assertTrue(said.get(3).startsWith("journal.max.bytes changes from 8589934592 to "), said.toString());
         assertTrue(said.contains("start.creates.cluster changes from false to true"), said.toString());
-        assertTrue(said.get(said.size() - 1).startsWith("execution.ids stays event, because"), said.toString());
+        assertTrue(said.get(said.size() - 2).startsWith("execution.ids stays event, because"), said.toString());
     }
 
     @Test
