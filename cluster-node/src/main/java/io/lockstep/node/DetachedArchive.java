@@ -52,6 +52,12 @@ public final class DetachedArchive implements AutoCloseable
         return DriverConnector.connect(contexts.remoteArchive(node.archiveEndpoint()).messageTimeoutNs(timeoutNs));
     }
 
+    /** Leaves only the driver, so that the archive's files may be changed. */
+    void closeArchive()
+    {
+        archive.close();
+    }
+
     /** Whether an agent has terminated. */
     public boolean hasFailed()
     {

@@ -1,10 +1,17 @@
 package io.lockstep.node;
 
+import io.aeron.archive.client.AeronArchive;
+import io.lockstep.node.backup.BackupStore;
+import io.lockstep.node.backup.NodeEventSource;
+import io.lockstep.node.backup.RoomGuard;
+import io.lockstep.node.backup.SegmentCollector;
+import io.lockstep.node.integrity.HistoryFetcher;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
@@ -16,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Takes an online backup of a running cluster into a directory. Any node can start with a copy of that directory as its
@@ -29,6 +38,10 @@ public final class NodeBackup implements Callable<Integer>
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
     private static final int PORTS = 6;
+    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+
+    @Option(names = "--reserve-mb", paramLabel = "N", description = RoomGuard.OPTION_HELP)
+    private Long reserveMb;
 
     @Parameters(paramLabel = "CONFIG.properties", description = "Of any node.")
     private Path config;
@@ -48,13 +61,13 @@ public final class NodeBackup implements Callable<Integer>
     @Override
     public Integer call() throws IOException
     {
-        run(NodeConfiguration.read(config), target.toAbsolutePath());
+        run(NodeConfiguration.read(config), target.toAbsolutePath(), reserveMb);
         System.out.println("backup: " + target.toAbsolutePath());
         return 0;
     }
 
     /**
-     * Takes a backup, which is durable on return.
+     * Takes a backup that shares nothing with others, and is durable on return.
      *
      * @param node the configuration of any cluster node on this machine.
      * @param folder the target directory, created if missing.
@@ -62,20 +75,53 @@ public final class NodeBackup implements Callable<Integer>
      */
     public static void run(final NodeConfiguration node, final Path folder) throws IOException
     {
+        run(node, folder, null);
+    }
+
+    static void run(final NodeConfiguration node, final Path folder, final Long reserveMb) throws IOException
+    {
         Files.createDirectories(folder);
         if (!UncheckedIo.list(folder).isEmpty())
         {
             throw new SettingsException("folder must be empty: " + folder);
         }
+        try
+        {
+            copy(node, folder, null, new RoomGuard(folder, node.dataDir(), reserveMb), false);
+        }
+        catch (final RoomGuard.NoRoomException ex)
+        {
+            NodeRebuilder.discardIncomplete(folder);
+            throw ex;
+        }
+        DurableFiles.sync(folder.toAbsolutePath().getParent());
+    }
+
+    /**
+     * Fills an empty folder. The snapshot and the log come first, so the time that older events take does not matter.
+     *
+     * @param store shares segments between backups; may be null.
+     */
+    static SegmentCollector.Result copy(
+        final NodeConfiguration node, final Path folder, final BackupStore store, final RoomGuard room,
+        final boolean isRecheck) throws IOException
+    {
+        room.require(0);
+        final SegmentCollector.Result result;
         try (BackupPorts ports = new BackupPorts(node.self().host(), node.udp());
             DetachedArchive archive = new DetachedArchive(asMember(node, ports.member(), folder),
-                (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage())))
+                (ex) -> NodeLog.LOG.warn("error during backup: {}", ex.getMessage()));
+            NodeEventSource nodes = new NodeEventSource(node.members().stream()
+                .<Supplier<AeronArchive>>map((member) -> () -> archive.connect(member, CONNECT_TIMEOUT_NS)).toList(),
+                archive.storage().replicationChannel()))
         {
-            NodeRebuilder.copy(archive.storage());
+            NodeRebuilder.beginCopy(
+                archive.storage(), () -> HistoryFetcher.snapshotEventPosition(folder), () -> room.require(0));
+            archive.closeArchive();
+            result = new SegmentCollector(folder, nodes, store, room).collect(isRecheck);
         }
-        // The profile fast fsyncs nothing, and neither profile fsyncs the removal of the mark of an incomplete copy.
-        DurableFiles.syncTree(folder);
-        DurableFiles.sync(folder.toAbsolutePath().getParent());
+        NodeRebuilder.markComplete(folder);
+        return result;
     }
 
     /** Configures the backup as an extra member that talks to the nodes but never joins the cluster. */

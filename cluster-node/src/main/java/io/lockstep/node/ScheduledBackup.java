@@ -3,10 +3,14 @@ package io.lockstep.node;
 import io.lockstep.metrics.Metric;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
-import io.lockstep.restore.DurableFiles;
+import io.lockstep.node.backup.BackupStore;
+import io.lockstep.node.backup.FolderStore;
+import io.lockstep.node.backup.RoomGuard;
+import io.lockstep.node.backup.S3Client;
+import io.lockstep.node.backup.S3Store;
+import io.lockstep.node.backup.SegmentCollector;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.util.UncheckedIo;
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,12 +22,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
-/** Adds a backup to a directory of backups and deletes the oldest ones. Meant to be run by a scheduler. */
+/** Adds a backup to a store of backups and deletes the oldest ones. Meant to be run by a scheduler. */
 public final class ScheduledBackup
 {
     /** The Prometheus metrics that each run writes. */
@@ -35,11 +38,9 @@ public final class ScheduledBackup
         LIST.gauge("lockstep_backup_duration_seconds", "Duration of the last successful backup.");
     private static final Metric SIZE = LIST.gauge("lockstep_backup_bytes", "Size of the last successful backup.");
 
-    private static final String NAME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ";
-
     @Command(name = "ScheduledBackup", mixinStandardHelpOptions = true,
-        description = "Copies the data of the running nodes into a new folder in FOLDER, named after the time. " +
-            "Trading continues.")
+        description = "Adds a backup of the running nodes to FOLDER, named after the time. It copies only the events " +
+            "that earlier backups there lack. Trading continues.")
     private static final class Arguments implements Callable<Integer>
     {
         @Option(names = "--keep", paramLabel = "N",
@@ -50,11 +51,25 @@ public final class ScheduledBackup
             description = "Write age and size as metrics, in the text format of Prometheus.")
         private Path metricsFile;
 
+        @Option(names = "--mounted",
+            description = "Fail unless FOLDER has the file " + FolderStore.MOUNT_MARK + ", which a mount point lacks.")
+        private boolean isMounted;
+
+        @Option(names = "--recheck", description = "Read all shared event segments, and replace the damaged ones.")
+        private boolean isRecheck;
+
+        @Option(names = "--reserve-mb", paramLabel = "N", description = RoomGuard.OPTION_HELP)
+        private Long reserveMb;
+
+        @Option(names = "--work-dir", paramLabel = "DIR",
+            description = "Where to create backup-work, for the files on their way to S3; by default beside data.dir.")
+        private Path workDir;
+
         @Parameters(paramLabel = "CONFIG.properties")
         private Path config;
 
-        @Parameters(paramLabel = "FOLDER")
-        private Path folder;
+        @Parameters(paramLabel = "FOLDER", description = "A directory, or s3://BUCKET/PREFIX.")
+        private String folder;
 
         @Override
         public Integer call() throws IOException
@@ -63,28 +78,37 @@ public final class ScheduledBackup
             {
                 throw new SettingsException("--keep: must be 1 or more, not " + kept);
             }
-            final ScheduledBackup backups = new ScheduledBackup(NodeConfiguration.read(config),
-                folder.toAbsolutePath(), kept, null == metricsFile ? null : metricsFile.toAbsolutePath());
-            System.out.println("backup: " + backups.run(Instant.now()));
+            final String mounted = System.getenv().getOrDefault("LOCKSTEP_BACKUP_MOUNTED", "false");
+            if (!mounted.matches("true|false"))
+            {
+                throw new SettingsException("LOCKSTEP_BACKUP_MOUNTED: must be true or false, not " + mounted);
+            }
+            final NodeConfiguration node = NodeConfiguration.read(config);
+            final BackupStore store = !S3Client.isLocation(folder) ?
+                new FolderStore(Path.of(folder).toAbsolutePath(), isMounted || Boolean.parseBoolean(mounted)) :
+                new S3Store(new S3Client(folder, System.getenv()), Objects.requireNonNullElse(
+                workDir, node.dataDir().toAbsolutePath().getParent()).resolve("backup-work"));
+            final ScheduledBackup backups =
+                new ScheduledBackup(node, store, kept, null == metricsFile ? null : metricsFile.toAbsolutePath());
+            System.out.println("backup: " + backups.run(Instant.now(), reserveMb, isRecheck));
             return 0;
         }
     }
 
     private final NodeConfiguration node;
-    private final Path folder;
+    private final BackupStore store;
     private final int kept;
     private final Path metricsFile;
 
     /**
      * @param node the configuration of any cluster node on this machine.
-     * @param folder the parent directory of all backups.
      * @param kept the number of backups to retain.
      * @param metricsFile null to write no metrics.
      */
-    ScheduledBackup(final NodeConfiguration node, final Path folder, final int kept, final Path metricsFile)
+    ScheduledBackup(final NodeConfiguration node, final BackupStore store, final int kept, final Path metricsFile)
     {
         this.node = node;
-        this.folder = folder;
+        this.store = store;
         this.kept = kept;
         this.metricsFile = metricsFile;
     }
@@ -99,51 +123,41 @@ public final class ScheduledBackup
         return NodeTool.of(new Arguments(), (ex) -> NodeLog.LOG.error("backup failed", ex));
     }
 
-    Path run(final Instant now) throws IOException
+    /** Returns where the new backup is. */
+    String run(final Instant now, final Long reserveMb, final boolean isRecheck) throws IOException
     {
         final long beginNs = System.nanoTime();
-        final Path backup = folder.resolve(now.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-'));
-        final Path unfinished = DurableFiles.unfinished(backup);
-        Files.createDirectories(folder);
-        deleteUnfinished();
+        final String name = now.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '-');
+        final Path unfinished = store.begin(name);
+        final String backup;
+        final long sizeBytes;
+        boolean isOutOfRoom = false;
         try
         {
-            NodeBackup.run(node, unfinished);
-            DurableFiles.move(unfinished, backup);
-            // The new one stays even if a wrong clock has given others later names.
-            final List<Path> others = list("").stream().filter((other) -> !other.equals(backup)).toList();
-            for (final Path old : others.subList(0, Math.max(0, others.size() - (kept - 1))))
-            {
-                // A half-deleted backup must not look complete.
-                DurableFiles.move(old, DurableFiles.unfinished(old));
-            }
+            final RoomGuard room = new RoomGuard(unfinished, node.dataDir(), reserveMb);
+            final SegmentCollector.Result result = NodeBackup.copy(node, unfinished, store, room, isRecheck);
+            sizeBytes = UncheckedIo.sizeBytes(unfinished) + (store.isLocal() ? 0 : result.segmentBytes());
+            backup = store.commit(name, result.segments(), kept, room);
+        }
+        catch (final RoomGuard.NoRoomException ex)
+        {
+            isOutOfRoom = true;
+            throw ex;
         }
         finally
         {
-            deleteUnfinished();
+            store.cleanUp(isOutOfRoom);
         }
         if (null != metricsFile)
         {
             new Scrape(LIST)
                 .add(TIME, now.getEpochSecond())
                 .add(DURATION, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) / 1e3)
-                .add(SIZE, UncheckedIo.sizeBytes(backup))
+                .add(SIZE, sizeBytes)
                 .write(metricsFile);
             // The collector runs as another user, and the service's umask hides all files.
             Files.setPosixFilePermissions(metricsFile, PosixFilePermissions.fromString("rw-r--r--"));
         }
         return backup;
-    }
-
-    private void deleteUnfinished()
-    {
-        list(DurableFiles.UNFINISHED).forEach((unfinished) -> IoUtil.delete(unfinished.toFile(), false));
-    }
-
-    /** The backups with this suffix, oldest first. Files with other names are left out. */
-    private List<Path> list(final String suffix)
-    {
-        return UncheckedIo.list(folder).stream()
-            .filter((file) -> file.getFileName().toString().matches(NAME + Pattern.quote(suffix))).toList();
     }
 }

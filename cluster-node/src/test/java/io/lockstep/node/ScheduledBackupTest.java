@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.lockstep.metrics.testing.Scraped;
+import io.lockstep.node.backup.FolderStore;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("system")
@@ -55,12 +57,12 @@ class ScheduledBackupTest
             new TestTrading(client).setUp();
             final Path metrics = folder.resolve("backup.prom");
             final ScheduledBackup backup =
-                new ScheduledBackup(cluster.node(0).configuration(), folder, 2, metrics);
-            backup.run(Instant.parse("2026-03-01T10:20:30.5Z"));
+                new ScheduledBackup(cluster.node(0).configuration(), new FolderStore(folder, false), 2, metrics);
+            backup.run(Instant.parse("2026-03-01T10:20:30.5Z"), null, false);
             // A wrong clock has named these.
             Files.createDirectories(folder.resolve("2036-03-01T10-20-30Z"));
             Files.createDirectories(folder.resolve("2036-03-02T10-20-30Z"));
-            assertFsyncsAll(() -> backup.run(Instant.parse("2026-03-03T10:20:30.5Z")));
+            assertFsyncsAll(() -> Path.of(backup.run(Instant.parse("2026-03-03T10:20:30.5Z"), null, false)));
             assertEquals(
                 Set.of("notes.part", "backup.prom", "2036-03-02T10-20-30Z", "2026-03-03T10-20-30Z"), names());
             assertTrue(Files.isDirectory(folder.resolve("2026-03-03T10-20-30Z/archive")));
@@ -92,6 +94,17 @@ class ScheduledBackupTest
         {
             Files.delete(events);
         }
+    }
+
+    @Test
+    void shouldRefuseAnEmptyMountPoint() throws IOException
+    {
+        final FolderStore store = new FolderStore(folder, true);
+        final String message = assertThrows(IOException.class, () -> store.begin("2026-03-01T10-20-30Z")).getMessage();
+        assertTrue(message.contains("lacks the file lockstep-backups"), message);
+        assertEquals(Set.of(), names());
+        Files.createFile(folder.resolve("lockstep-backups"));
+        assertTrue(Files.isDirectory(store.begin("2026-03-01T10-20-30Z")));
     }
 
     @Test

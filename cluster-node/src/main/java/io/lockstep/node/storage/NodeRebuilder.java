@@ -49,13 +49,15 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
     private final AtomicReference<ClusterMember> source = new AtomicReference<>();
     private final StorageContext storage;
     private final Duration stallTimeout;
+    private final Runnable check;
     private volatile Throwable lastFailure;
     private volatile long snapshotPosition = Long.MAX_VALUE;
     private volatile long logPosition;
     private long eventStart;
 
-    private NodeRebuilder(final StorageContext storage, final Duration stallTimeout)
+    private NodeRebuilder(final StorageContext storage, final Duration stallTimeout, final Runnable check)
     {
+        this.check = check;
         this.stallTimeout = stallTimeout;
         this.storage = storage;
     }
@@ -148,10 +150,29 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         copy(storage, STALL_TIMEOUT, firstEventPosition, false);
     }
 
+    /**
+     * As {@link #copyFrom}, but the copy stays incomplete until {@link #markComplete}.
+     *
+     * @param check runs every few milliseconds, and may throw to end the copy.
+     */
+    public static void beginCopy(
+        final StorageContext storage, final LongSupplier firstEventPosition, final Runnable check)
+    {
+        beginCopy(storage, STALL_TIMEOUT, firstEventPosition, false, check);
+    }
+
     /** @param isNode whether the copy can fetch older events later. */
     private static void copy(
         final StorageContext storage, final Duration stallTimeout, final LongSupplier firstEventPosition,
         final boolean isNode)
+    {
+        beginCopy(storage, stallTimeout, firstEventPosition, isNode, () -> {});
+        markComplete(storage.dataDir());
+    }
+
+    private static void beginCopy(
+        final StorageContext storage, final Duration stallTimeout, final LongSupplier firstEventPosition,
+        final boolean isNode, final Runnable check)
     {
         final List<NodeStatus> statuses = storage.peerStatuses();
         final boolean isHistoryServed = statuses.stream().noneMatch(NodeStatus::lacksHistory) ||
@@ -167,19 +188,24 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         final File mark = storage.dataDir().resolve(MARK).toFile();
         IoUtil.createEmptyFile(mark, 1);
         DurableFiles.sync(storage.dataDir());
-        final NodeRebuilder rebuilder = new NodeRebuilder(storage, stallTimeout);
+        final NodeRebuilder rebuilder = new NodeRebuilder(storage, stallTimeout, check);
         rebuilder.run(isNode && wanted.isEmpty() ? () -> 0 : firstEventPosition, statuses);
         if (isNode && wanted.isPresent() && rebuilder.eventStart > wanted.get())
         {
             new HistoryMarker(storage.dataDir()).write(wanted.get());
         }
         RestoreGuard.adopt(storage);
+    }
+
+    /** Fsyncs a copy, and then declares it complete. */
+    public static void markComplete(final Path dataDir)
+    {
         // After a power cut, the mark must exist if and only if the copy is incomplete. The lock file is left out,
         // because closing any descriptor of it would release the lock.
-        DurableFiles.syncTree(storage.dataDir().resolve(StorageContext.ARCHIVE_FOLDER));
-        DurableFiles.syncTree(storage.clusterDir().toPath());
-        IoUtil.delete(mark, false);
-        DurableFiles.sync(storage.dataDir());
+        DurableFiles.syncTree(dataDir.resolve(StorageContext.ARCHIVE_FOLDER));
+        DurableFiles.syncTree(dataDir.resolve(StorageContext.CLUSTER_FOLDER));
+        IoUtil.delete(dataDir.resolve(MARK).toFile(), false);
+        DurableFiles.sync(dataDir);
     }
 
     private static boolean servesHistory(final NodeStatus node)
@@ -231,6 +257,7 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         final ProgressMonitor progress = new ProgressMonitor(step, System::nanoTime);
         while (!isDone.getAsBoolean())
         {
+            check.run();
             if (progress.update(position.getAsLong(), endPosition).compareTo(stallTimeout) > 0)
             {
                 throw new IllegalStateException(step + " made no progress for " + stallTimeout.toSeconds() + " s" +
