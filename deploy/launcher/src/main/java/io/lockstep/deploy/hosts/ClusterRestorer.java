@@ -157,7 +157,10 @@ public final class ClusterRestorer
 
     private String findSource(final Request request)
     {
-        Stream.concat(Stream.of(request.folder()), request.oldData().stream()).filter((path) -> !path.isAbsolute())
+        // Any host can fetch from an S3 store.
+        final boolean isRemote = request.folder().startsWith("s3:");
+        final Path folder = isRemote ? Path.of("/") : request.folder();
+        Stream.concat(Stream.of(folder), request.oldData().stream()).filter((path) -> !path.isAbsolute())
             .findFirst().ifPresent((path) ->
             {
                 throw new UsageFailure("with the --dir of a cluster, a folder must be an absolute path on a host, " +
@@ -167,7 +170,7 @@ public final class ClusterRestorer
         {
             requireHost("--host", request.host());
         }
-        final List<String> found = probe(request.folder()).stream()
+        final List<String> found = probe(folder).stream()
             .filter((host) -> null == request.host() || host.equals(request.host())).toList();
         if (found.isEmpty())
         {
@@ -176,7 +179,7 @@ public final class ClusterRestorer
         }
         if (found.size() > 1)
         {
-            throw new UsageFailure(
+            throw new UsageFailure(isRemote ? "--host: is missing; name the host that has the keys of the S3 store" :
                 "--host: is missing, and " + request.folder() + " is on " + String.join(", ", found));
         }
         return found.get(0);

@@ -127,12 +127,6 @@ public final class ExchangeParts
         return instance.config("standby.properties");
     }
 
-    /** The command line that copies the running nodes' data into a new directory. */
-    public List<String> backupCommand(final Path folder)
-    {
-        return backupCommand("io.lockstep.node.NodeBackup", List.of(), folder);
-    }
-
     /**
      * The command line that adds a backup to {@code folder} and deletes the oldest backups.
      *
@@ -143,7 +137,8 @@ public final class ExchangeParts
         return backupCommand("io.lockstep.node.ScheduledBackup", options, folder);
     }
 
-    private List<String> backupCommand(final String mainClass, final List<String> options, final Path folder)
+    /** The command line of either backup tool. */
+    public List<String> backupCommand(final String mainClass, final List<String> options, final Path folder)
     {
         final List<String> arguments = new ArrayList<>(options);
         arguments.add(instance.config(Instance.node(0) + ".properties").toString());

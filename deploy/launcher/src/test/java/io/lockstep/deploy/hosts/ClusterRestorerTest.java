@@ -125,6 +125,14 @@ class ClusterRestorerTest
         assertEquals("data", read("n0/received/log"));
     }
 
+    @Test
+    void shouldAskWhichHostFetchesFromS3()
+    {
+        final Path location = Path.of("s3://backups/venue");
+        assertFails(UsageFailure.class, "--host: is missing; name the host that has the keys",
+            () -> restorer().restore(new Request(location, null, null, List.of()), Goal.SERVING));
+    }
+
     private void restoreFrom(final String host)
     {
         restorer().restore(new Request(REQUEST.folder(), host, null, List.of()), Goal.SERVING);

@@ -12,6 +12,9 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.ToolCommandFactory;
+import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
@@ -34,14 +37,16 @@ import java.util.stream.IntStream;
 @Command(
     name = "drill",
     sortOptions = false,
-    description = "Test a backup: restore it into three temporary nodes and a gateway, on free ports, and " +
-        "match two orders. The backup is not modified. Needs free disk space of four times its size.",
-    footer = {"", "Exit codes: 0 the restored exchange trades, 1 it does not, 2 usage error."})
+    description = "Test a backup: verify the hash chain of its events, restore it into three temporary nodes and a " +
+        "gateway, on free ports, and match two orders. The backup is not modified. Needs free disk space of four " +
+        "times its size, or five from S3.",
+    footer = {"", "Exit codes: 0 the backup is intact and trades, 1 failure, 2 usage error."})
 public final class DrillCommand extends BaseCommand implements Callable<Integer>
 {
     private static final int MAX_ASSET_ID = 4_096;
 
-    @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command.")
+    @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command, or " +
+        "s3://BUCKET/PREFIX[/NAME]; without NAME, the newest.")
     private Path folder;
 
     @Override
@@ -49,7 +54,7 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
     {
         for (final String part : NodeDataCopier.FOLDERS)
         {
-            require(Files.isDirectory(folder.resolve(part)),
+            require(RemoteBackups.isRemote(folder) || Files.isDirectory(folder.resolve(part)),
                 "FOLDER: " + folder + " is not a backup: missing subdirectory " + part);
         }
         final SourceTree sources = SourceTree.find();
@@ -64,7 +69,14 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
     private boolean check(final Instance instance, final LocalExchange exchange, final Progress progress)
     {
         final List<String> nodes = List.of(Instance.node(0), Instance.node(1), Instance.node(2));
-        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), folder, instance.prepared(), null);
+        final Path backup = RemoteBackups.isRemote(folder) ? RemoteBackups.fetch(folder, instance.dir()) : folder;
+        if (0 != Foreground.attached("drill", ToolCommandFactory.node(
+            SourceTree.find(), RemoteBackups.READER, List.of("check", backup.toAbsolutePath().toString()))))
+        {
+            throw new CommandFailure(folder + " is damaged. Other backups may share the damaged file, so take a new " +
+                "one with: backup --keep N --recheck");
+        }
+        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), backup, instance.prepared(), null);
         nodes.forEach((node) -> prepared.copyTo(instance.data(node), progress::say));
         exchange.up(Set.copyOf(nodes));
         progress.say("the nodes are restored up to eventSeq " + prepared.manifest().lastCommonEventSeq());

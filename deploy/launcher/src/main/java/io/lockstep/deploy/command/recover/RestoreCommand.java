@@ -22,6 +22,7 @@ import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
 import io.lockstep.settings.Rule;
+import io.lockstep.tools.roles.Placement;
 import io.lockstep.util.Threads;
 import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
@@ -115,8 +116,8 @@ public final class RestoreCommand extends InstanceCommand
     private Goal until;
 
     @Parameters(paramLabel = "FOLDER", arity = "0..1",
-        description = "A backup, a stopped node's data.dir, or a prepared backup. On an installed host, - reads a " +
-            "prepared backup from standard input, as a tar archive.")
+        description = "A backup, a stopped node's data.dir, a prepared backup, or s3://BUCKET/PREFIX[/NAME]. On an " +
+            "installed host, - reads a prepared backup from standard input, as a tar archive.")
     private Path folder;
 
     /** Writes a closed copy of a backup into a new directory. */
@@ -161,6 +162,10 @@ public final class RestoreCommand extends InstanceCommand
             (null == sourceHost ? "--without-host" : "--host") + ": needs the --dir of cluster init");
         require(isHost || null == id && null == until,
             (null == id ? ClusterRestorer.UNTIL : "--id") + ": is for a host with a bundle");
+        if (RemoteBackups.isRemote(folder))
+        {
+            fetch(isHost, progress);
+        }
         final boolean isPiped = isHost && Path.of("-").equals(folder);
         require(null == folder || isPiped || Files.isDirectory(folder), "FOLDER: " + folder + " is not a directory");
         require(null == options.before() || !isPiped && !PreparedBackup.isPrepared(folder),
@@ -196,6 +201,31 @@ public final class RestoreCommand extends InstanceCommand
                 .run(folder, options.before(), oldData, isReview);
         }
         return 0;
+    }
+
+    private void fetch(final boolean isHost, final Progress progress)
+    {
+        require(Stream.of(node, bridge, gateway).allMatch(Objects::isNull),
+            "FOLDER: is not prepared; do that once with --into");
+        final Path parent;
+        if (isHost)
+        {
+            // This creates the folder on a new host.
+            HostRestorer.ofThisHost(progress);
+            parent = Path.of(Placement.DATA);
+        }
+        else if (null == into)
+        {
+            // Fails unless the instance exists.
+            instance().settings();
+            parent = instance().dir();
+        }
+        else
+        {
+            parent = into.toAbsolutePath().getParent();
+        }
+        folder = RemoteBackups.fetch(folder, parent);
+        progress.say("delete " + folder + " once the exchange is open, and the nodes have all older events");
     }
 
     private void requireAtMostOne(final String... names)
