@@ -110,8 +110,8 @@ public final class S3Client
 
     private String run(final String input, final String... arguments) throws IOException
     {
-        final List<String> command = new ArrayList<>(List.of(
-            environment.getOrDefault("LOCKSTEP_RCLONE", "rclone"), "--config=/dev/null", "--quiet"));
+        final List<String> command =
+            new ArrayList<>(List.of(environment.getOrDefault("LOCKSTEP_RCLONE", "rclone"), "--config=/dev/null"));
         command.addAll(List.of(arguments));
         final Path errors = Files.createTempFile("rclone", ".log");
         final ProcessBuilder builder = new ProcessBuilder(command).redirectError(errors.toFile());
