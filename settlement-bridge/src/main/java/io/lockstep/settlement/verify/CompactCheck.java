@@ -90,11 +90,10 @@ final class CompactCheck
             }
         });
         expected.clear();
-        final boolean mayBeFilled = model.hasSeenFill(scope.isFilling());
         if (RangeMode.SCAN == mode)
         {
             found.forEach((table, rows) ->
-                digest(table).reportSurplus(rows, Table.of(table), mayBeFilled, checks.get(table)));
+                digest(table).reportSurplus(rows, Table.of(table), model.mayBeFilled(), checks.get(table)));
         }
     }
 

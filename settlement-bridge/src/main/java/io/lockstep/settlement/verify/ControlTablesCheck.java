@@ -95,6 +95,7 @@ final class ControlTablesCheck
         if (!filling.isEmpty())
         {
             scope.onFillingGroup();
+            model.onPossibleFill();
         }
         row.expect("chain_id", Long.toUnsignedString(stream.chainId()));
         row.require("nodes", null != row.fields.get("nodes"), "a text");

@@ -72,7 +72,7 @@ public final class EventModel
     private final LongArrayList timesNs = new LongArrayList();
     private long lastTradeId;
     private long events;
-    private transient boolean hasSeenFill;
+    private transient boolean mayBeFilled;
 
     /** Applies the next event, whose SBE message header is at the offset. */
     public void onEvent(final DirectBuffer buffer, final int offset)
@@ -251,11 +251,15 @@ public final class EventModel
         return topicOffsets;
     }
 
-    /** Returns whether this run has seen a fill of tables, now or in an earlier range. */
-    boolean hasSeenFill(final boolean isFilling)
+    /** Records that the tables may have gained rows that they lacked when their range was compared. */
+    void onPossibleFill()
     {
-        hasSeenFill |= isFilling;
-        return hasSeenFill;
+        mayBeFilled = true;
+    }
+
+    boolean mayBeFilled()
+    {
+        return mayBeFilled;
     }
 
     private void trade(final TradeDecoder trade)

@@ -278,8 +278,12 @@ final class NodesCheck
 
     private EventModel firstModel()
     {
-        return UncheckedIo.get(() ->
-            null == resumed ? new EventModel() : checkpoints.restore(resumed, new EventModel()));
+        final EventModel first = new EventModel();
+        if (null != resumed)
+        {
+            UncheckedIo.get(() -> checkpoints.restore(resumed, first)).onPossibleFill();
+        }
+        return first;
     }
 
     private void read(final int id, final StreamCheck stream, final long mark, final long untilSeq)

@@ -217,7 +217,6 @@ final class TableCheck
 
     private void endRows()
     {
-        final boolean mayBeFilled = model.hasSeenFill(scope.isFilling());
         forEachUnseen((expected) ->
         {
             if (!model.isOpen(expected))
@@ -232,7 +231,7 @@ final class TableCheck
         });
         if (RangeMode.SCAN == mode)
         {
-            verified.reportSurplus(found, table, mayBeFilled, check);
+            verified.reportSurplus(found, table, model.mayBeFilled(), check);
         }
         seen.clear();
         seen.compact();
