@@ -110,6 +110,24 @@ groups:
       summary: The disk of {{ $labels.folder }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} left.
       description: A node stops when its disk is full, and all nodes fill at the same rate. Free space now by deleting files that are not the exchange's. Never delete files in a data directory.
       runbook: docs/reference/alerts.md#lockstepdiskfull
+  - alert: LockstepDiskGuard
+    expr: max(lockstep_disk_guard) > 0
+    for: 0m
+    labels:
+      severity: critical
+    annotations:
+      summary: New orders are rejected, because the nodes' disks are nearly full.
+      description: No majority of the nodes has more free than its reserve. Cancels, money and staff commands are still applied. Enlarge the disks, or shorten events.keep.days. Check that the bridge, the event archive and all nodes run, because purging waits for them. Trading resumes by itself.
+      runbook: docs/reference/alerts.md#lockstepdiskguard
+  - alert: LockstepLagLimitNear
+    expr: max(lockstep_settlement_lag_seconds / (lockstep_settlement_lag_limit_seconds > 0)) > 0.75
+    for: 0m
+    labels:
+      severity: critical
+    annotations:
+      summary: Settlement lag is at {{ $value | humanizePercentage }} of its limit.
+      description: Above the limit, new orders are rejected until the stores have caught up. Check the bridge and both stores with "lockstep status". To trade meanwhile, run "lockstep admin set-lag-limit".
+      runbook: docs/reference/alerts.md#locksteplaglimitnear
   - alert: LockstepStoreBehind
     expr: scalar(max(lockstep_event_seq)) - max by (stage) (lockstep_bridge_event_seq{stage=~"kafka|cql.*"}) > 1000
     for: 1m
@@ -369,7 +387,7 @@ groups:
       severity: warning
     annotations:
       summary: The exchange is at {{ $value | humanizePercentage }} of its limit of {{ $labels.of }}.
-      description: Commands that would exceed the limit are rejected. All others are unaffected. See docs/reference/limits.md. Sessions and orders can be closed to free capacity; usage of the other limits cannot be reduced.
+      description: Commands that would exceed the limit are rejected. All others are unaffected. See docs/reference/limits.md. Sessions and orders can be closed to free capacity. For transfers, run "lockstep admin set-transfer-capacity". Usage of the other limits cannot be reduced.
       runbook: docs/reference/alerts.md#locksteplimitnear
   - alert: LockstepFilesNearLimit
     expr: process_open_fds / process_max_fds > 0.8

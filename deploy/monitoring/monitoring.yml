@@ -117,6 +117,24 @@ alerts:
   meaning: A node stops when its disk is full, and all nodes fill at the same rate.
   action: Free space now by deleting files that are not the exchange's. Never delete files in a data directory.
 
+- name: LockstepDiskGuard
+  severity: critical
+  for: 0m
+  expr: max(lockstep_disk_guard) > 0
+  summary: New orders are rejected, because the nodes' disks are nearly full.
+  meaning: No majority of the nodes has more free than its reserve. Cancels, money and staff commands are still applied.
+  action: >-
+    Enlarge the disks, or shorten events.keep.days. Check that the bridge, the event archive and all nodes run, because
+    purging waits for them. Trading resumes by itself.
+
+- name: LockstepLagLimitNear
+  severity: critical
+  for: 0m
+  expr: max(lockstep_settlement_lag_seconds / (lockstep_settlement_lag_limit_seconds > 0)) > 0.75
+  summary: Settlement lag is at {{ $value | humanizePercentage }} of its limit.
+  meaning: Above the limit, new orders are rejected until the stores have caught up.
+  action: Check the bridge and both stores with "lockstep status". To trade meanwhile, run "lockstep admin set-lag-limit".
+
 - name: LockstepStoreBehind
   severity: warning
   for: 1m
@@ -373,8 +391,8 @@ alerts:
   summary: The exchange is at {{ $value | humanizePercentage }} of its limit of {{ $labels.of }}.
   meaning: Commands that would exceed the limit are rejected. All others are unaffected.
   action: >-
-    See docs/reference/limits.md. Sessions and orders can be closed to free capacity; usage of the other limits cannot
-    be reduced.
+    See docs/reference/limits.md. Sessions and orders can be closed to free capacity. For transfers, run
+    "lockstep admin set-transfer-capacity". Usage of the other limits cannot be reduced.
 
 - name: LockstepFilesNearLimit
   severity: warning

@@ -103,6 +103,15 @@ cases:
     'lockstep_disk_free_bytes{instance="n0",folder="data.dir"}': 900000000000-2000000000x36 828000000000x360
 - alert: LockstepDiskFull
   series: {'lockstep_disk_free_bytes{instance="n0",folder="data.dir"}': 40000000000x400}
+- alert: LockstepDiskGuard
+  series: {'lockstep_disk_guard{instance="n0"}': 1x400}
+- alert: LockstepLagLimitNear
+  series:
+    'lockstep_settlement_lag_seconds{instance="n0"}': 100x400
+    'lockstep_settlement_lag_limit_seconds{instance="n0"}': 120x400
+- series: # the lag is far from its limit
+    'lockstep_settlement_lag_seconds{instance="n0"}': 30x400
+    'lockstep_settlement_lag_limit_seconds{instance="n0"}': 120x400
 - alert: LockstepStoreBehind
   series: {'lockstep_bridge_event_seq{instance="b",stage="cql"}': -1500+15000x400}
 - alert: LockstepStoreFarBehind

@@ -159,21 +159,6 @@ final class AdminCommandHandler
         return outcome;
     }
 
-    CommandOutcome setLagLimit(final int maxLagSeconds)
-    {
-        if (!SettlementLag.isValidLimit(maxLagSeconds))
-        {
-            events.onCommandRejected(RejectCode.INVALID_REFERENCE_DATA, NULL_VALUE, NULL_VALUE, 0, 0, NO_REQUEST_ID);
-            return outcome.reject(RejectCode.INVALID_REFERENCE_DATA);
-        }
-        if (maxLagSeconds == state.lag.limitSeconds())
-        {
-            return outcome.duplicate();
-        }
-        state.lag.limitSeconds(maxLagSeconds);
-        return outcome;
-    }
-
     CommandOutcome setFillLimit(final int instrumentId, final int maxFills)
     {
         final RejectCode code =

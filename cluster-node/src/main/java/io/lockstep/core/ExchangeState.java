@@ -48,6 +48,8 @@ final class ExchangeState
     /** Cluster time of the current command. It never decreases. */
     long nowNs;
     ClosureReason closure = ClosureReason.NONE;
+    /** No majority of the nodes has room on its disk. */
+    boolean isDiskFull;
     long nextOrderId = 1;
     long nextTradeId = 1;
     /** Index of the account that fees are paid into. */
@@ -77,7 +79,11 @@ final class ExchangeState
     /** Returns why no order may be placed or moved now, or NONE. */
     RejectCode checkTrading()
     {
-        return isClosed() ? RejectCode.EXCHANGE_CLOSED : lag.isAboveLimit(nowNs) ? RejectCode.BUSY : RejectCode.NONE;
+        if (isClosed())
+        {
+            return RejectCode.EXCHANGE_CLOSED;
+        }
+        return isDiskFull || lag.isAboveLimit(nowNs) ? RejectCode.BUSY : RejectCode.NONE;
     }
 
     void begin(final long chainId)

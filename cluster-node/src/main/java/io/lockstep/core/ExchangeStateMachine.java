@@ -72,6 +72,7 @@ public final class ExchangeStateMachine
     private final SiteHandler site;
     private final ClosureHandler closures;
     private final ApprovalHandler approvals;
+    private final CapacityHandler capacities;
     private final CommandPrefetcher prefetcher = new CommandPrefetcher(state);
     private final KnownIds knownIds = new KnownIds(state);
 
@@ -95,6 +96,7 @@ public final class ExchangeStateMachine
         site = new SiteHandler(state, requester, gate, events, outcome);
         closures = new ClosureHandler(state, engine, site, events, outcome);
         approvals = new ApprovalHandler(state, requester, gate, money, site, events, outcome);
+        capacities = new CapacityHandler(state, this, events, outcome);
         administration = new AdminCommandHandler(state, bulkCancels, events, outcome);
     }
 
@@ -211,7 +213,7 @@ public final class ExchangeStateMachine
     }
 
     /** Like {@link #begin}, for administration that no API key may do after a restore. */
-    private boolean beginChange()
+    boolean beginChange()
     {
         if (begin() && state.recovery.isDistrusted(requester))
         {
@@ -471,10 +473,9 @@ public final class ExchangeStateMachine
         return beginChange() ? administration.setFillLimit(instrumentId, maxFills) : outcome;
     }
 
-    /** Limits the settlement lag, above which new orders are rejected. The caller records the change. */
-    public CommandOutcome setLagLimit(final int maxLagSeconds)
+    public CapacityHandler capacities()
     {
-        return beginChange() ? administration.setLagLimit(maxLagSeconds) : outcome;
+        return capacities;
     }
 
     public SettlementLag settlementLag()
@@ -763,12 +764,6 @@ public final class ExchangeStateMachine
     public int openOrderCount()
     {
         return state.orders.openCount();
-    }
-
-    /** Returns the number of money commands retained for deduplication. */
-    public int transferCount()
-    {
-        return state.transfers.size();
     }
 
     public int pendingWithdrawalCount()

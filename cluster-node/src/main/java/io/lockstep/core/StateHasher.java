@@ -204,6 +204,12 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
+    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    {
+        mix(69).mix(maxTransfers).mix(isDiskFull ? 1 : 0);
+    }
+
+    @Override
     public void onLagLimit(final int maxLagSeconds)
     {
         mix(67).mix(maxLagSeconds);

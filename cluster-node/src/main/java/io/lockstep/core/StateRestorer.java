@@ -117,6 +117,12 @@ public final class StateRestorer
         state.retention.leapEndNs = endTimeNs;
     }
 
+    public void capacity(final int maxTransfers, final boolean isDiskFull)
+    {
+        state.transfers.capacity(maxTransfers);
+        state.isDiskFull = isDiskFull;
+    }
+
     public void lagLimit(final int maxLagSeconds)
     {
         state.lag.limitSeconds(maxLagSeconds);

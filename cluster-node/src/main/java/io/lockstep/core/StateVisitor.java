@@ -97,6 +97,9 @@ public interface StateVisitor
     /** Called after the site, while a leap of cluster time does not count for the retention of money commands. */
     void onLeap(long lagNs, long endTimeNs);
 
+    /** Called before the transfers, unless both values are the defaults. */
+    void onCapacity(int maxTransfers, boolean isDiskFull);
+
     /** Called if the settlement lag has a limit. */
     void onLagLimit(int maxLagSeconds);
 

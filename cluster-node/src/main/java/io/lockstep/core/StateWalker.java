@@ -277,6 +277,10 @@ final class StateWalker
     private void visitTransfers(final StateVisitor visitor)
     {
         final TransferLog transfers = state.transfers;
+        if (state.isDiskFull || !transfers.hasDefaultCapacity())
+        {
+            visitor.onCapacity(transfers.capacity(), state.isDiskFull);
+        }
         final RequestId transferId = new RequestId();
         for (int index = 0; index < transfers.size(); index++)
         {

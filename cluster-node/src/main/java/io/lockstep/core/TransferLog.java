@@ -37,10 +37,11 @@ final class TransferLog
 
     private final HashIndex byTransferId = new HashIndex(4 * RECORDS_PER_PAGE);
     private final RequestId scratchId = new RequestId();
-    private final int maxSize;
+    private final int defaultMaxSize;
     private final OffHeapMemory memory = new OffHeapMemory(PAGE_LENGTH);
     /** The page table, from ring page to memory page. Paging lets the ring grow without a copy. */
-    private final int[] pages;
+    private int[] pages;
+    private int maxSize;
     private int pageCount;
     /** The head of a list of expired pages, which are linked by their first int. */
     private int freePage = NONE;
@@ -52,7 +53,39 @@ final class TransferLog
     TransferLog(final int maxSize)
     {
         this.maxSize = maxSize;
-        pages = new int[2 * Integer.highestOneBit(maxSize / RECORDS_PER_PAGE + 1)];
+        defaultMaxSize = maxSize;
+        pages = new int[pageTableLength(maxSize)];
+    }
+
+    private static int pageTableLength(final int maxSize)
+    {
+        return 2 * Integer.highestOneBit(maxSize / RECORDS_PER_PAGE + 1);
+    }
+
+    int capacity()
+    {
+        return maxSize;
+    }
+
+    boolean hasDefaultCapacity()
+    {
+        return defaultMaxSize == maxSize;
+    }
+
+    /** Only the page table grows. Records take memory when they are added. */
+    void capacity(final int capacity)
+    {
+        Invariants.require(capacity >= size(), "the capacity covers the records");
+        maxSize = capacity;
+        if (pageTableLength(capacity) > pages.length)
+        {
+            final int[] grown = new int[pageTableLength(capacity)];
+            for (long page = head / RECORDS_PER_PAGE; page * RECORDS_PER_PAGE < tail; page++)
+            {
+                grown[(int)page & grown.length - 1] = pages[(int)page & pages.length - 1];
+            }
+            pages = grown;
+        }
     }
 
     int size()

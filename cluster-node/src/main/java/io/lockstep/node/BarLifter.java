@@ -11,8 +11,6 @@ import picocli.CommandLine.Parameters;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The main class of {@code lockstep unbar}. It runs on a node's machine. */
 @Command(name = "BarLifter", mixinStandardHelpOptions = true, description = "Accepts all barred commands again.")
@@ -50,12 +48,11 @@ public final class BarLifter implements Runnable
             throw new SettingsException("--principal: must have the role ADMIN in " + node.principalsFile() + ", not " +
                 principalId);
         }
-        final String ingress = IntStream.range(0, node.members().size())
-            .mapToObj((id) -> id + "=" + node.members().get(id).ingressEndpoint()).collect(Collectors.joining(","));
         try (MediaDriver driver =
             MediaDriver.launch(node.udp().configure(MediaDrivers.context(node.aeronDirectoryName() + "-unbar")));
             CommandSession session = CommandSession.connect(
-                driver.aeronDirectoryName(), ingress, node.self().host(), key, TimeUnit.MINUTES.toNanos(1)))
+                driver.aeronDirectoryName(), node.ingressEndpoints(), node.self().host(), key,
+                TimeUnit.MINUTES.toNanos(1)))
         {
             session.setCommandBar(0);
         }

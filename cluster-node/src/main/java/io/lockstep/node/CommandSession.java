@@ -9,6 +9,7 @@ import io.lockstep.sbe.client.BeginEpochEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.SetCommandBarEncoder;
+import io.lockstep.sbe.client.SetDiskGuardEncoder;
 import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceEncoder;
 import io.lockstep.sbe.client.StandbyAckEncoder;
@@ -131,6 +132,14 @@ public final class CommandSession implements AutoCloseable
             attribute(user(), 0 == fingerprint ? "all bars are lifted" : "a command has stopped the nodes");
         require("SetCommandBar", new SetCommandBarEncoder().wrapAndApplyHeader(command, offset, header)
             .correlationId(correlationId).fingerprint(fingerprint).limit());
+    }
+
+    /** @throws IllegalStateException if the command is rejected. */
+    void setDiskGuard(final boolean isDiskFull)
+    {
+        final int offset = attribute("leader", isDiskFull ? "the disks are nearly full" : "the disks have room");
+        require("SetDiskGuard", new SetDiskGuardEncoder().wrapAndApplyHeader(command, offset, header)
+            .correlationId(correlationId).diskFull(isDiskFull ? Bool.TRUE : Bool.FALSE).limit());
     }
 
     public RejectCode closeAsSuperseded()

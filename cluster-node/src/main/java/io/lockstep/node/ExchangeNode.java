@@ -76,6 +76,7 @@ public final class ExchangeNode implements AutoCloseable
     private final ServiceStatus status = new ServiceStatus();
     private final EventArchiveStatus archiveStatus = new EventArchiveStatus();
     private final AgentThreadTracker watch = new AgentThreadTracker();
+    private final IngressThrottle throttle = new IngressThrottle(System::nanoTime);
     private final NodeConfiguration configuration;
     private final WakeupGroup wakeupGroup;
     private final MajorityClock clock;
@@ -94,6 +95,7 @@ public final class ExchangeNode implements AutoCloseable
     private SnapshotScheduler snapshotSchedule;
     private DiskPurger diskPurge;
     private HistoryFetcher historyFetcher;
+    private DiskGuard diskGuard;
     private EventArchiver eventArchiver;
     private FailureDetector failureDetector;
     private HostLossDetector hostLossDetector;
@@ -150,8 +152,9 @@ public final class ExchangeNode implements AutoCloseable
             counters = new NodeCounters(mediaDriver);
             final LatestSnapshotTracker snapshots =
                 new LatestSnapshotTracker(contexts.clusterDir(), counters::snapshotCount);
+            final DiskMonitor disk = new DiskMonitor(configuration, contexts.archiveDir(), snapshots);
             statusPages = new NodeStatusPages(configuration, status, counters, snapshots, contexts.clusterDir(),
-                divergenceMonitor, integrity, this::unprovenReason, archiveStatus, contexts.buffers());
+                divergenceMonitor, integrity, this::unprovenReason, archiveStatus, contexts.buffers(), disk);
             archive = contexts.launchArchive(integrity.archivePolicies());
             eventDisk = contexts.eventDisk(archive);
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
@@ -169,6 +172,8 @@ public final class ExchangeNode implements AutoCloseable
             divergenceMonitor.start();
             startPurging(contexts);
             watchLeader(contexts);
+            diskGuard = new DiskGuard(configuration, principals, status, disk, () -> isReady() && isLeader(), throttle);
+            diskGuard.start();
             List.of(divergenceMonitor, clockMonitor).forEach(watch::track);
             integrity.loops().forEach(watch::track);
             watchdog.start();
@@ -206,7 +211,7 @@ public final class ExchangeNode implements AutoCloseable
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
         // Only the exchange's service publishes its position.
         contexts.guardIngress(
-            consensusModule, hasChain ? status::logPosition : () -> Long.MAX_VALUE, status.suspectSessions());
+            consensusModule, hasChain ? status::logPosition : () -> Long.MAX_VALUE, status.suspectSessions(), throttle);
         container = contexts.launchContainer(service);
     }
 
@@ -567,7 +572,7 @@ public final class ExchangeNode implements AutoCloseable
         }
         CloseHelper.quietCloseAll(
             purgedLogDetector, failureDetector, hostLossDetector, leaderMover, divergenceMonitor, diskPurge,
-            eventArchiver, snapshotSchedule, backgroundSnapshot, historyFetcher, clockMonitor);
+            eventArchiver, snapshotSchedule, backgroundSnapshot, historyFetcher, clockMonitor, diskGuard);
     }
 
     private static void linger(final long durationNs)

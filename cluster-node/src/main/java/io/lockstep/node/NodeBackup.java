@@ -133,7 +133,8 @@ public final class NodeBackup implements Callable<Integer>
         return new NodeConfiguration(
             node.members().size(), members, folder, node.aeronDirectoryName() + "-backup", node.profile(),
             node.idleMode(), node.groupCommit(), node.udp(), node.httpHost(), 0, node.principalsFile(),
-            NodeConfiguration.Upkeep.NONE, NodeConfiguration.Tuning.NONE, node.peers());
+            NodeConfiguration.Upkeep.NONE, NodeConfiguration.Tuning.NONE, node.peers(),
+            node.diskReservePercent());
     }
 
     static int findPorts(final String host)

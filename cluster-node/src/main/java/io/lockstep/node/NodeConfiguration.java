@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The validated configuration of one node. Each member has a block of ports above its base port: +1 archive, +2
@@ -35,6 +37,7 @@ import java.util.Properties;
  * @param upkeep the snapshot schedule and event retention.
  * @param tuning the settings that affect only latency.
  * @param peers the start condition and the leader timeout.
+ * @param diskReservePercent see {@link DiskGuard}; 0 for no reserve.
  */
 public record NodeConfiguration(
     int nodeId,
@@ -50,7 +53,8 @@ public record NodeConfiguration(
     Path principalsFile,
     Upkeep upkeep,
     Tuning tuning,
-    Peers peers)
+    Peers peers,
+    int diskReservePercent)
 {
     /** All configuration keys of a node. */
     static final Settings KEYS = new Settings();
@@ -121,6 +125,9 @@ public record NodeConfiguration(
         CreationMarker.FILE + " in data.dir, so nodes that have all lost their disks wait for a restore");
     private static final Setting<Boolean> BACKGROUND_HISTORY = KEYS.add(ChangedDefault.BACKGROUND_HISTORY, Rule.flag(),
         "whether a node without data joins with a snapshot and what follows it, and fetches older events afterwards");
+    private static final Setting<Long> DISK_RESERVE = KEYS.add(ChangedDefault.DISK_RESERVE, Rule.number(0, 50, "%"),
+        "share of the disk that is kept for cancels, money and staff commands, 0 for none; new orders are rejected " +
+        "while no majority of the nodes has more free; set the same on all nodes");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
         "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
         "have elected a leader");
@@ -328,7 +335,8 @@ public record NodeConfiguration(
             Tuning.of(values),
             Peers.of(
                 requiredPeers(values, members.size() - 1, null == httpPort || basePort + HTTP_OFFSET == httpPort),
-                values));
+                values),
+            values.getInt(DISK_RESERVE));
     }
 
     private static int requiredPeers(final SettingValues values, final int others, final boolean isFound)
@@ -366,6 +374,13 @@ public record NodeConfiguration(
     public Member self()
     {
         return members.get(nodeId);
+    }
+
+    /** The members' ingress endpoints in Aeron Cluster's format. */
+    String ingressEndpoints()
+    {
+        return IntStream.range(0, members.size())
+            .mapToObj((id) -> id + "=" + members.get(id).ingressEndpoint()).collect(Collectors.joining(","));
     }
 
     /** The member list in Aeron Cluster's format. */

@@ -317,15 +317,17 @@ final class NodeContexts implements StorageContext
 
     /** Call it before the service container is launched. */
     void guardIngress(
-        final ConsensusModule consensusModule, final LongSupplier appliedPosition, final SuspectSessions suspects)
+        final ConsensusModule consensusModule, final LongSupplier appliedPosition, final SuspectSessions suspects,
+        final IngressThrottle throttle)
     {
         final IngressFlowController flow = new IngressFlowController(
             new LogPositionReader(consensusModule)::appendedPosition,
             consensusModule.context().commitPositionCounter()::getPlain, appliedPosition, System::nanoTime);
         ClientRequestInterceptor.install(
-            consensusModule, flow, buffers, (ingress) -> new ProofFilter(suspects, ingress));
+            consensusModule, (imageId, length) -> throttle.admit(imageId, length) && flow.admit(imageId, length),
+            buffers, (ingress) -> new ProofFilter(suspects, ingress));
         consensusTasks.runAfterEachCycle(flow);
-        wakeups.pollWhile(flow::hasHeld);
+        wakeups.pollWhile(() -> flow.hasHeld() || throttle.isEnabled());
     }
 
     ClusteredServiceContainer.Context container(final ClusteredService service)

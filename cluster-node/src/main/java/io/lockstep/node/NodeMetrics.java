@@ -69,6 +69,12 @@ final class NodeMetrics
         "Age of the oldest event that no bridge has acknowledged. 0 while it has no limit.");
     private static final Metric LAG_LIMIT = LIST.gauge("lockstep_settlement_lag_limit_seconds",
         "The settlement lag above which new orders are rejected; 0 if there is no limit.");
+    private static final Metric DISK_GUARD = LIST.gauge("lockstep_disk_guard",
+        "1 while new orders are rejected, because no majority of the nodes has room on its disk.");
+    private static final Metric DISK_RESERVE = LIST.gauge("lockstep_disk_reserve_bytes",
+        "Free space of data.dir below which this node counts as full; 0 without a reserve.");
+    private static final Metric DISK_DAYS_LEFT = LIST.gauge("lockstep_disk_days_left",
+        "Days until only the reserve is free, at the net growth of the last two days. Absent without growth.");
     private static final Metric MESSAGE_LIMIT = LIST.gauge(
         "lockstep_message_limit", "Messages per second of each SBE key without its own limit; 0 if unlimited.");
     private static final Metric KEY_MESSAGES = LIST.gauge("lockstep_key_messages_per_second",
@@ -79,8 +85,8 @@ final class NodeMetrics
     private static final Metric KEY_LOCKOUTS = LIST.counter("lockstep_key_lockouts_total",
         "Times that this node, as the leader, has closed the sessions of an SBE key that ignored its message limit.");
     private static final Metric SIZE = LIST.gauge(
-        "lockstep_size", "Number of open orders, accounts, balances, transfers, withdrawals or sessions.",
-        "of");
+        "lockstep_size", "Number of open orders, accounts, balances, transfers, withdrawals, API keys, assets, " +
+        "instruments or sessions.", "of");
     private static final Metric SIZE_LIMIT =
         LIST.gauge("lockstep_size_limit", "Limit of lockstep_size. Commands that exceed it are rejected.", "of");
     private static final Metric EVENT_SEQ = LIST.gauge("lockstep_event_seq", "Sequence number of the last event.");
@@ -126,6 +132,9 @@ final class NodeMetrics
         Stock.BALANCES, ExchangeLimits.MAX_BALANCES,
         Stock.TRANSFERS, ExchangeLimits.MAX_TRANSFERS,
         Stock.WITHDRAWALS, ExchangeLimits.MAX_PENDING_WITHDRAWALS,
+        Stock.API_KEYS, ExchangeLimits.MAX_API_KEYS,
+        Stock.ASSETS, ExchangeLimits.MAX_ASSETS,
+        Stock.INSTRUMENTS, ExchangeLimits.MAX_INSTRUMENTS,
         Stock.SESSIONS, NodeContexts.MAX_SESSIONS));
 
     static
@@ -140,6 +149,7 @@ final class NodeMetrics
     /** Null without an event archive. */
     private final EventArchiveStatus archive;
     private final LogBufferAllocator buffers;
+    private final DiskMonitor disk;
     private final ProcessMetrics process;
     private final long snapshotIntervalSeconds;
     private final int nodeId;
@@ -154,8 +164,10 @@ final class NodeMetrics
         final NodeCounters aeronCounters,
         final LatestSnapshotTracker snapshots,
         final EventArchiveStatus archive,
-        final LogBufferAllocator buffers)
+        final LogBufferAllocator buffers,
+        final DiskMonitor disk)
     {
+        this.disk = disk;
         this.buffers = buffers;
         this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.nodeId = configuration.nodeId();
@@ -189,6 +201,9 @@ final class NodeMetrics
         scrape.add(UNCONFIRMED_HOLDS, status.unconfirmedHoldCount());
         scrape.add(SETTLEMENT_LAG, status.settlementLagNs() / 1e9);
         scrape.add(LAG_LIMIT, status.lagLimitSeconds());
+        scrape.add(DISK_GUARD, status.isDiskFull());
+        scrape.add(DISK_RESERVE, disk.space().reserveBytes());
+        disk.daysLeft().ifPresent((days) -> scrape.add(DISK_DAYS_LEFT, days));
         addDefaults(scrape);
         addCounts(scrape, status.counters());
         addKeys(scrape, status.issuedPrincipals().activities());
@@ -234,6 +249,7 @@ final class NodeMetrics
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.EXAMPLE_TRADERS, hasExampleTraders);
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.CLUSTER_CREATION, hasRun && createsCluster);
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.EVENT_ARCHIVE, !isTrial && null == archive);
+        UnsafeDefaultsMetric.add(scrape, ChangedDefault.DISK_RESERVE, !isTrial && 0 == disk.space().reserveBytes());
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.MESSAGE_LIMIT,
             hasRun && !isTrial && MessageLimit.UNLIMITED == status.issuedPrincipals().activities().limitOfAll());
     }
@@ -275,7 +291,7 @@ final class NodeMetrics
         {
             final String name = stock.name().toLowerCase(Locale.ROOT);
             scrape.add(SIZE, counters.stock(stock), name);
-            scrape.add(SIZE_LIMIT, limit, name);
+            scrape.add(SIZE_LIMIT, Stock.TRANSFERS == stock ? status.transferCapacity() : limit, name);
         });
     }
 

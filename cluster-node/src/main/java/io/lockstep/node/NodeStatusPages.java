@@ -41,6 +41,7 @@ final class NodeStatusPages implements AutoCloseable
     private final IntegrityGuard integrity;
     private final Supplier<String> unprovenReason;
     private final NodeMetrics metrics;
+    private final DiskMonitor disk;
     private final FailureDetectorServer lifelines = new FailureDetectorServer();
     private final StatusServer server;
     private volatile ConsensusInternals consensus;
@@ -56,7 +57,8 @@ final class NodeStatusPages implements AutoCloseable
         final IntegrityGuard integrity,
         final Supplier<String> unprovenReason,
         final EventArchiveStatus archiveStatus,
-        final LogBufferAllocator buffers)
+        final LogBufferAllocator buffers,
+        final DiskMonitor disk)
     {
         this.nodeId = configuration.nodeId();
         this.dataDir = configuration.dataDir();
@@ -66,7 +68,8 @@ final class NodeStatusPages implements AutoCloseable
         this.divergence = divergence;
         this.integrity = integrity;
         this.unprovenReason = unprovenReason;
-        this.metrics = new NodeMetrics(configuration, status, counters, snapshots, archiveStatus, buffers);
+        this.metrics = new NodeMetrics(configuration, status, counters, snapshots, archiveStatus, buffers, disk);
+        this.disk = disk;
         server = new StatusServer(configuration.httpHost(), configuration.httpPort(), TEXT, this::notReadyReason)
             .page("/status", StatusServer.JSON, this::statusJson)
             .page("/metrics", Scrape.CONTENT_TYPE, this::metricsText)
@@ -232,6 +235,7 @@ final class NodeStatusPages implements AutoCloseable
             ",\"missingHistoryBytes\":" + integrity.status().missingHistoryBytes() +
             ",\"repairs\":" + integrity.status().repairCount() +
             ",\"damagedRanges\":" + integrity.status().damageCount() +
+            ",\"diskFull\":" + status.isDiskFull() + disk.statusFields() +
             ",\"droppedReplies\":" + status.droppedReplyCount() +
             ",\"errors\":" + status.errorCount() + "}\n";
     }

@@ -152,6 +152,7 @@ public final class ExchangeClusteredService implements DeferringService
             status.onFeatureLevel(core.featureLevel());
             status.onClosure(core.closure());
             status.onSite(core.site(), core.unconfirmedHoldCount());
+            status.onCapacity(core.capacities().transferCapacity(), core.capacities().isDiskFull());
             status.onStarted();
         }
         catch (final Throwable ex)
@@ -371,10 +372,14 @@ public final class ExchangeClusteredService implements DeferringService
         counters.onTick(timestamp, events.eventSeq(), events.chainHash());
         status.onSite(core.site(), core.unconfirmedHoldCount());
         status.onSettlementLag(core.settlementLag().lagNs(core.nowNs()), core.settlementLag().limitSeconds());
+        status.onCapacity(core.capacities().transferCapacity(), core.capacities().isDiskFull());
         counters.stock(Stock.OPEN_ORDERS, core.openOrderCount());
         counters.stock(Stock.ACCOUNTS, core.balances().accountCount());
         counters.stock(Stock.BALANCES, core.balances().balanceCount());
-        counters.stock(Stock.TRANSFERS, core.transferCount());
+        counters.stock(Stock.TRANSFERS, core.capacities().transferCount());
+        counters.stock(Stock.API_KEYS, core.capacities().apiKeyCount());
+        counters.stock(Stock.ASSETS, core.referenceData().assetCount());
+        counters.stock(Stock.INSTRUMENTS, core.referenceData().instrumentCount());
         counters.stock(Stock.WITHDRAWALS, core.pendingWithdrawalCount());
         counters.stock(Stock.SESSIONS, sessions.size());
         counters.stock(Stock.SESSIONS_WITHOUT_PROOF, sessions.withoutProofCount());

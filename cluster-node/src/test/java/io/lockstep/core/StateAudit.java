@@ -367,6 +367,12 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
+    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    {
+        assertTrue(maxTransfers > 0, "transfers have a capacity");
+    }
+
+    @Override
     public void onLagLimit(final int maxLagSeconds)
     {
         assertTrue(maxLagSeconds > 0, "only a limit is visited");

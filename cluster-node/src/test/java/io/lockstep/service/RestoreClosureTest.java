@@ -66,7 +66,7 @@ class RestoreClosureTest
         "NEW_.*", "CANCEL_.*", "AMEND_.*", "REPLACE_.*", "MOVE_ORDER", "MASS_CANCEL", ".*_QUERY", "GENESIS.*",
         "DEPOSIT", ".*WITHDRAW.*", "TRANSFER", "ADJUST_BALANCE", "DECIDE_APPROVAL", "CREATE_ACCOUNT",
         "HALT_TRADING", "CLOSE_EXCHANGE", "REVOKE_API_KEY", "CHANGE_LISTEN_KEY", "ORDER_OPTIONS", ".*_COMMAND",
-        ".*_REQUEST", ".*_ACK", "BEGIN_EPOCH", "SET_MAKER_PROTECTION"})
+        ".*_REQUEST", ".*_ACK", "BEGIN_EPOCH", "SET_DISK_GUARD", "SET_MAKER_PROTECTION"})
     void shouldTakeAdministrationOnlyFromAnOperator(final CommandKind kind)
     {
         restore();

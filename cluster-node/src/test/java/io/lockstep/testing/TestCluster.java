@@ -186,7 +186,8 @@ public final class TestCluster implements AutoCloseable
         return new NodeConfiguration(
             read.nodeId(), read.members(), read.dataDir(), read.aeronDirectoryName(), read.profile(),
             read.idleMode(), read.groupCommit(), read.udp(), read.httpHost(), read.httpPort(),
-            read.principalsFile(), upkeep, read.tuning(), read.peers());
+            read.principalsFile(), upkeep, read.tuning(), read.peers(),
+            read.diskReservePercent());
     }
 
     /**

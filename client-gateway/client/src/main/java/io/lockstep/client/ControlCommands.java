@@ -5,6 +5,7 @@ import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.IdFloor;
 import io.lockstep.sbe.LagLimit;
 import io.lockstep.sbe.MessageLimit;
+import io.lockstep.sbe.TransferCapacity;
 import io.lockstep.sbe.client.ClaimRestoreEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.ConfirmHoldsEncoder;
@@ -27,6 +28,7 @@ import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceEncoder;
 import io.lockstep.sbe.client.SetReferencePriceEncoder;
+import io.lockstep.sbe.client.SetTransferCapacityEncoder;
 import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -54,6 +56,7 @@ public abstract class ControlCommands extends ApiKeyCommands
     private final SetFillLimitEncoder setFillLimit = new SetFillLimitEncoder();
     private final SetMessageLimitEncoder setMessageLimit = new SetMessageLimitEncoder();
     private final SetLagLimitEncoder setLagLimit = new SetLagLimitEncoder();
+    private final SetTransferCapacityEncoder setTransferCapacity = new SetTransferCapacityEncoder();
     private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
     private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
     private final SetApprovalRuleEncoder setApprovalRule = new SetApprovalRuleEncoder();
@@ -228,6 +231,24 @@ public abstract class ControlCommands extends ApiKeyCommands
 
         tracker.begin(setLagLimit).maxLagSeconds(maxLagSeconds);
         return tracker.sendExclusive(setLagLimit, Conversation.ADMINISTRATION);
+    }
+
+    /**
+     * Sets how many money commands are remembered. Needs feature level 9.
+     *
+     * @param maxTransfers see {@link TransferCapacity}.
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long setTransferCapacity(final int maxTransfers)
+    {
+        if (maxTransfers < TransferCapacity.MIN || maxTransfers > TransferCapacity.MAX)
+        {
+            throw new IllegalArgumentException("maxTransfers must be from " + TransferCapacity.MIN + " to " +
+                TransferCapacity.MAX + ": " + maxTransfers);
+        }
+
+        tracker.begin(setTransferCapacity).maxTransfers(maxTransfers);
+        return tracker.sendExclusive(setTransferCapacity, Conversation.ADMINISTRATION);
     }
 
     /**

@@ -87,6 +87,7 @@ class ArgumentsTest
                 (c) -> c.createInstrument(instrument().instrumentStatus(InstrumentStatus.NULL_VAL))),
             new Row("eventSeq", (c) -> c.settlementAck(-1, 0)),
             new Row("maxLagSeconds", (c) -> c.setLagLimit(59)),
+            new Row("maxTransfers", (c) -> c.setTransferCapacity(999)),
             new Row("position", (c) -> c.settlementAck(1, -32)))
             .map(this::refusal);
     }

@@ -1,7 +1,9 @@
 package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.client.SetDiskGuardDecoder;
 import io.lockstep.sbe.client.SetLagLimitDecoder;
+import io.lockstep.sbe.client.SetTransferCapacityDecoder;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.ApprovalChangedDecoder;
@@ -92,6 +94,14 @@ public final class AuditChanges
     {
         if (CommandAttributedDecoder.maxQuantityNullValue() != event.maxQuantity())
         {
+            if (SetDiskGuardDecoder.TEMPLATE_ID == event.refTemplateId())
+            {
+                return new Change("DiskGuardChanged").with("diskFull", 0 == event.maxQuantity());
+            }
+            if (SetTransferCapacityDecoder.TEMPLATE_ID == event.refTemplateId())
+            {
+                return new Change("TransferCapacityChanged").with("maxTransfers", event.maxQuantity());
+            }
             final Instrument market = names.instrument(event.instrumentId());
             return new Change("MakerProtectionChanged")
                 .with("accountId", event.accountId())

@@ -19,6 +19,18 @@ public final class ReferenceData
     private Instrument[] instruments = new Instrument[8];
     private int assetIdLimit = 1;
     private int instrumentIdLimit = 1;
+    private int assetCount;
+    private int instrumentCount;
+
+    public int assetCount()
+    {
+        return assetCount;
+    }
+
+    public int instrumentCount()
+    {
+        return instrumentCount;
+    }
 
     /** Returns the asset, or null for any unknown id. */
     public Asset asset(final int assetId)
@@ -76,6 +88,7 @@ public final class ReferenceData
     /** Adds an asset that {@link #checkAsset} accepted. */
     public void add(final Asset asset)
     {
+        assetCount++;
         if (asset.assetId() >= assets.length)
         {
             assets = Arrays.copyOf(assets, Math.max(asset.assetId() + 1, assets.length * 2));
@@ -118,6 +131,7 @@ public final class ReferenceData
     /** Adds an instrument that {@link #checkInstrument} accepted. */
     public Instrument add(final InstrumentDefinition definition)
     {
+        instrumentCount++;
         final int instrumentId = definition.instrumentId();
         if (instrumentId >= instruments.length)
         {

@@ -22,6 +22,7 @@ public final class LatestSnapshotTracker
     private final LongSupplier snapshotCount;
     private long countWhenRead = UNREAD;
     private long logPosition = NONE;
+    private long recordingId = NONE;
     private long takenAtNs;
 
     public LatestSnapshotTracker(final File clusterDir, final LongSupplier snapshotCount)
@@ -35,6 +36,21 @@ public final class LatestSnapshotTracker
     {
         refresh();
         return logPosition;
+    }
+
+    /** The length of the snapshot's segment files; 0 if there is no snapshot. */
+    public synchronized long segmentBytes(final File archiveDir)
+    {
+        refresh();
+        long position = 0;
+        long length;
+        do
+        {
+            length = new File(archiveDir, recordingId + "-" + position + ".rec").length();
+            position += length;
+        }
+        while (length > 0);
+        return position;
     }
 
     public synchronized long ageNs()
@@ -62,6 +78,7 @@ public final class LatestSnapshotTracker
             if (null != snapshot)
             {
                 logPosition = snapshot.logPosition;
+                recordingId = snapshot.recordingId;
                 // Read the wall clock once, so that a later clock step does not change the age.
                 final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
                 takenAtNs = System.nanoTime() - Math.max(0, nowNs - snapshot.timestamp);

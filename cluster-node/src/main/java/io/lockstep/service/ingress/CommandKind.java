@@ -5,6 +5,7 @@ import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.LagLimit;
 import io.lockstep.sbe.MessageLimit;
+import io.lockstep.sbe.TransferCapacity;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
@@ -62,6 +63,7 @@ import io.lockstep.sbe.client.RevokeApiKeyDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleDecoder;
 import io.lockstep.sbe.client.SetApprovalRuleEncoder;
 import io.lockstep.sbe.client.SetCommandBarDecoder;
+import io.lockstep.sbe.client.SetDiskGuardDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetFeesDecoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
@@ -81,6 +83,8 @@ import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceDecoder;
 import io.lockstep.sbe.client.SetReferencePriceDecoder;
 import io.lockstep.sbe.client.SetReferencePriceEncoder;
+import io.lockstep.sbe.client.SetTransferCapacityDecoder;
+import io.lockstep.sbe.client.SetTransferCapacityEncoder;
 import io.lockstep.sbe.client.SetTransferRuleDecoder;
 import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
@@ -390,6 +394,12 @@ public enum CommandKind
     SET_LAG_LIMIT(administration(SetLagLimitDecoder::new).level(LagLimit.FEATURE_LEVEL)
         .decoded((in, message) -> in.answer(in.settings.setLagLimit(message)))
         .blankSample()),
+    SET_DISK_GUARD(administration(SetDiskGuardDecoder::new).roles(NODE).level(9)
+        .decoded((in, message) -> in.answer(in.settings.setDiskGuard(message)))
+        .blankSample()),
+    SET_TRANSFER_CAPACITY(administration(SetTransferCapacityDecoder::new).level(TransferCapacity.FEATURE_LEVEL)
+        .decoded((in, message) -> in.answer(in.settings.setTransferCapacity(message)))
+        .sample((script) -> script.begin(new SetTransferCapacityEncoder()).maxTransfers(5_000_000))),
     STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
         .deduplicated(NONE)
         .handler(CommandHandlers::takeStateHash)

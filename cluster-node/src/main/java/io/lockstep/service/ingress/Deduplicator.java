@@ -236,6 +236,11 @@ final class Deduplicator
     /** Whether a trader's command that has no verdict may still be the copy of an applied one. */
     boolean mayBeUnknownCopy()
     {
+        if (isKeyed && !identity.isMoney())
+        {
+            // A key that may have been evicted never counts as the first.
+            return false;
+        }
         final long nowNs = core.nowNs();
         return Scope.NONE != identity.scope() &&
             (!hasOwnKey || ownRequestTimeNs < Math.max(nowNs - RECENT_NS, core.site().requestFloorNs) ||

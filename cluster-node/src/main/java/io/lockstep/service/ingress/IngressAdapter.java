@@ -216,7 +216,7 @@ public final class IngressAdapter
         {
             case FIRST ->
             {
-                if (isWithinLimit || !limiter.rejects(decoder))
+                if (isWithinLimit && !isStoppedByDiskGuard() || !limiter.rejects(decoder))
                 {
                     apply();
                 }
@@ -225,6 +225,21 @@ public final class IngressAdapter
             default -> answerCopy(buffer);
         }
         endCommand();
+    }
+
+    /** The core would reject it too, but with an event, which stays on the disks. The log is purged. */
+    private boolean isStoppedByDiskGuard()
+    {
+        if (!core.capacities().isDiskGuardRejecting())
+        {
+            return false;
+        }
+        return switch (decoder.kind().deduplication.scope())
+        {
+            case ORDER, MOVE -> true;
+            case QUOTES -> decoder.levelCount() > 0;
+            default -> false;
+        };
     }
 
     private void answerCopy(final DirectBuffer buffer)

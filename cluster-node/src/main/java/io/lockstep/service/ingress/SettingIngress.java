@@ -7,9 +7,11 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.client.ClaimRestoreDecoder;
+import io.lockstep.sbe.client.SetDiskGuardDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
 import io.lockstep.sbe.client.SetLagLimitDecoder;
 import io.lockstep.sbe.client.SetMakerProtectionDecoder;
+import io.lockstep.sbe.client.SetTransferCapacityDecoder;
 import io.lockstep.sbe.proof.RestoreToken;
 
 import java.util.concurrent.TimeUnit;
@@ -36,7 +38,7 @@ final class SettingIngress
         return switch (decoder.kind())
         {
             case SET_MAKER_PROTECTION, CANCEL_ALL_AFTER, SET_COMMAND_BAR, CLAIM_RESTORE, SET_MESSAGE_LIMIT,
-                SET_LAG_LIMIT -> isOn();
+                SET_LAG_LIMIT, SET_DISK_GUARD, SET_TRANSFER_CAPACITY -> isOn();
             case SET_FEATURE_LEVEL ->
                 Feature.RECORDED_SETTINGS.isOn(AdminFields.knownLevel(decoder.read(setFeatureLevel).featureLevel()));
             default -> false;
@@ -80,10 +82,32 @@ final class SettingIngress
 
     CommandOutcome setLagLimit(final SetLagLimitDecoder message)
     {
-        final CommandOutcome outcome = core.setLagLimit(message.maxLagSeconds());
+        final CommandOutcome outcome = core.capacities().setLagLimit(message.maxLagSeconds());
         if (isRecorded(outcome))
         {
             attribution.setting(Quantities.NULL_VALUE).intervalNs(TimeUnit.SECONDS.toNanos(message.maxLagSeconds()));
+        }
+        return outcome;
+    }
+
+    CommandOutcome setDiskGuard(final SetDiskGuardDecoder message)
+    {
+        final boolean isDiskFull = AdminFields.isTrue(message.diskFullRaw());
+        final CommandOutcome outcome =
+            core.capacities().setDiskGuard(isDiskFull, AdminFields.isKnownFlag(message.diskFullRaw()));
+        if (isRecorded(outcome))
+        {
+            attribution.setting(Quantities.NULL_VALUE).maxQuantity(isDiskFull ? 0 : 1);
+        }
+        return outcome;
+    }
+
+    CommandOutcome setTransferCapacity(final SetTransferCapacityDecoder message)
+    {
+        final CommandOutcome outcome = core.capacities().setTransferCapacity(message.maxTransfers());
+        if (isRecorded(outcome))
+        {
+            attribution.setting(Quantities.NULL_VALUE).maxQuantity(message.maxTransfers());
         }
         return outcome;
     }

@@ -42,6 +42,7 @@ import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
+import io.lockstep.sbe.snapshot.CapacityRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordDecoder;
 import io.lockstep.sbe.snapshot.CommandBarRecordDecoder;
@@ -212,6 +213,7 @@ public final class SnapshotLoader implements FragmentHandler
             case LeapRecordDecoder.TEMPLATE_ID -> onLeap(buffer, body);
             case LagLimitRecordDecoder.TEMPLATE_ID -> restore.lagLimit(new LagLimitRecordDecoder()
                 .wrap(buffer, body, messageHeader.blockLength(), messageHeader.version()).maxLagSeconds());
+            case CapacityRecordDecoder.TEMPLATE_ID -> onCapacity(buffer, body);
             case UnsettledRecordDecoder.TEMPLATE_ID -> onUnsettled(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
@@ -561,6 +563,13 @@ public final class SnapshotLoader implements FragmentHandler
             new UnconfirmedHoldRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
         AsciiFields.get(buffer, body + UnconfirmedHoldRecordDecoder.transferIdEncodingOffset(), requestId);
         restore.unconfirmedHold(record.accountId(), requestId);
+    }
+
+    private void onCapacity(final DirectBuffer buffer, final int body)
+    {
+        final CapacityRecordDecoder record =
+            new CapacityRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.capacity(record.maxTransfers(), Bool.TRUE == record.diskFull());
     }
 
     private void onUnsettled(final DirectBuffer buffer, final int body)

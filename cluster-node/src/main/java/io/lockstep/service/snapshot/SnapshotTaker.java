@@ -44,6 +44,7 @@ import io.lockstep.sbe.snapshot.ApprovalRecordEncoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordEncoder;
 import io.lockstep.sbe.snapshot.AssetRecordEncoder;
 import io.lockstep.sbe.snapshot.BalanceRecordEncoder;
+import io.lockstep.sbe.snapshot.CapacityRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordEncoder;
 import io.lockstep.sbe.snapshot.CommandBarRecordEncoder;
@@ -595,6 +596,15 @@ public final class SnapshotTaker implements StateVisitor
         new UnconfirmedHoldRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .accountId(accountId);
         AsciiFields.put(buffer(), body() + UnconfirmedHoldRecordEncoder.transferIdEncodingOffset(), transferId);
+        claim.commit();
+    }
+
+    @Override
+    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    {
+        claim(CapacityRecordEncoder.BLOCK_LENGTH);
+        new CapacityRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .maxTransfers(maxTransfers).diskFull(isDiskFull ? Bool.TRUE : Bool.FALSE);
         claim.commit();
     }
 

@@ -29,6 +29,12 @@ public final class ServiceCounters
         TRANSFERS,
         /** Pending withdrawals. */
         WITHDRAWALS,
+        /** API keys, the revoked ones included. */
+        API_KEYS,
+        /** Assets. Their ids are never freed. */
+        ASSETS,
+        /** Instruments, the delisted ones included. */
+        INSTRUMENTS,
         /** Open client sessions. */
         SESSIONS,
         /** Those among them that have no proof of sender. */

@@ -2,6 +2,7 @@ package io.lockstep.service.status;
 
 import io.lockstep.core.SiteState;
 import io.lockstep.core.types.ClosureReason;
+import io.lockstep.core.types.ExchangeLimits;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +41,8 @@ public final class ServiceStatus
     private volatile int unconfirmedHoldCount;
     private volatile long settlementLagNs;
     private volatile int lagLimitSeconds;
+    private volatile int transferCapacity = ExchangeLimits.MAX_TRANSFERS;
+    private volatile boolean isDiskFull;
     private volatile ClosureReason closure = ClosureReason.NONE;
     private volatile boolean isStarted;
     private volatile boolean isMarkWanted;
@@ -106,6 +109,23 @@ public final class ServiceStatus
     {
         settlementLagNs = lagNs;
         lagLimitSeconds = limitSeconds;
+    }
+
+    public void onCapacity(final int maxTransfers, final boolean areDisksFull)
+    {
+        transferCapacity = maxTransfers;
+        isDiskFull = areDisksFull;
+    }
+
+    public int transferCapacity()
+    {
+        return transferCapacity;
+    }
+
+    /** Whether the disk guard is set. */
+    public boolean isDiskFull()
+    {
+        return isDiskFull;
     }
 
     public long settlementLagNs()

@@ -204,6 +204,12 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
+    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    {
+        restore.capacity(maxTransfers, isDiskFull);
+    }
+
+    @Override
     public void onLagLimit(final int maxLagSeconds)
     {
         restore.lagLimit(maxLagSeconds);

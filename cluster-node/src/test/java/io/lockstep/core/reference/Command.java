@@ -206,7 +206,7 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
         LAG_LIMIT(form(Integer.class)
             .print((seconds) -> "lag-limit " + seconds)
             .encode((wire, seconds) -> wire.end(wire.begin(new SetLagLimitEncoder()).maxLagSeconds(seconds)))
-            .core(ExchangeStateMachine::setLagLimit)
+            .core((core, seconds) -> core.capacities().setLagLimit(seconds))
             .model((model, seconds) -> model.administer(Subject.nothing(), () -> model.closure.lag.set(seconds)))),
         SETTLED(form(Progress.class)
             .coreText((target, c) ->

@@ -191,6 +191,12 @@ final class StateText implements StateVisitor
     }
 
     @Override
+    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    {
+        add(new Line("CAPACITY").with("transfers", maxTransfers).with("diskFull", isDiskFull ? 1 : 0));
+    }
+
+    @Override
     public void onLagLimit(final int maxLagSeconds)
     {
         add(new Line("LAG_LIMIT").with("seconds", maxLagSeconds));

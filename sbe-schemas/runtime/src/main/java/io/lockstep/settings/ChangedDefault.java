@@ -82,7 +82,11 @@ public enum ChangedDefault
         "Release 0.7.0 rejects the key, and cannot read the compressed files"),
     CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
-        "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback");
+        "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback"),
+    DISK_RESERVE("disk.reserve.percent", "node", V0_8, "0", "5",
+        "all nodes exit together when their disks are full, and no customer can cancel",
+        "New orders get `BUSY` while only the reserve is free. It needs feature level 9. " +
+        "Release 0.7.0 rejects the key");
 
     private final String key;
     private final String process;

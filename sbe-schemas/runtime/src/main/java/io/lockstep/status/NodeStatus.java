@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
@@ -152,6 +153,29 @@ public record NodeStatus(Map<String, Object> fields)
     public boolean lacksHistory()
     {
         return number("missingHistoryBytes") > 0;
+    }
+
+    /** Whether the disk guard rejects new orders. */
+    public boolean isDiskFull()
+    {
+        return Boolean.TRUE.equals(fields.get("diskFull"));
+    }
+
+    public long diskFreeBytes()
+    {
+        return number("diskFreeBytes");
+    }
+
+    public long diskReserveBytes()
+    {
+        return number("diskReserveBytes");
+    }
+
+    /** Empty if the node has no forecast, or its usage does not grow. */
+    public OptionalDouble diskDaysLeft()
+    {
+        return fields.get("diskDaysLeft") instanceof Number days ?
+            OptionalDouble.of(days.doubleValue()) : OptionalDouble.empty();
     }
 
     public boolean hasPayoutFence()

@@ -74,6 +74,7 @@ enum CorrectionAction
     SET_MESSAGE_LIMIT((to, it) -> to.setMessageLimit(
         URLDecoder.decode(it.subject(), StandardCharsets.US_ASCII), it.integer("messagesPerSecond"))),
     SET_LAG_LIMIT((to, it) -> to.setLagLimit(it.integer("maxLagSeconds"))),
+    SET_TRANSFER_CAPACITY((to, it) -> to.setTransferCapacity(it.integer("maxTransfers"))),
     REPEAT_REJECT(CorrectionAction::repeatReject),
     DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),
     REVOKE_KEY((to, it) -> to.revokeApiKey(

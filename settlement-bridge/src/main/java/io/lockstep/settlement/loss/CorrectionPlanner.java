@@ -2,7 +2,9 @@ package io.lockstep.settlement.loss;
 
 import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.client.SetDiskGuardDecoder;
 import io.lockstep.sbe.client.SetLagLimitDecoder;
+import io.lockstep.sbe.client.SetTransferCapacityDecoder;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.ApprovalStatus;
@@ -47,7 +49,7 @@ final class CorrectionPlanner
      */
     private static final List<CorrectionAction> LAST = List.of(CorrectionAction.SET_FEATURE_LEVEL,
         CorrectionAction.SET_MAKER_PROTECTION, CorrectionAction.SET_DEAD_MANS_SWITCH,
-        CorrectionAction.SET_MESSAGE_LIMIT, CorrectionAction.SET_LAG_LIMIT);
+        CorrectionAction.SET_MESSAGE_LIMIT, CorrectionAction.SET_LAG_LIMIT, CorrectionAction.SET_TRANSFER_CAPACITY);
 
     private final MarketNames names;
     private final long highestSharedOrderId;
@@ -156,6 +158,16 @@ final class CorrectionPlanner
             0 : it.instrumentId();
         if (CommandAttributedDecoder.maxQuantityNullValue() != it.maxQuantity())
         {
+            if (SetDiskGuardDecoder.TEMPLATE_ID == it.refTemplateId())
+            {
+                // The leader decides by the disks that the exchange has now.
+                return null;
+            }
+            if (SetTransferCapacityDecoder.TEMPLATE_ID == it.refTemplateId())
+            {
+                return correction(
+                    event, CorrectionAction.SET_TRANSFER_CAPACITY, 0, "", "maxTransfers", it.maxQuantity());
+            }
             return correction(event, CorrectionAction.SET_MAKER_PROTECTION, it.accountId(), names.symbol(instrumentId),
                 "instrumentId", instrumentId, "maxQuantity", it.maxQuantity(), "intervalNs", it.intervalNs());
         }

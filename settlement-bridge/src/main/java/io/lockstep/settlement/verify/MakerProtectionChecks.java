@@ -1,6 +1,7 @@
 package io.lockstep.settlement.verify;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.client.SetMakerProtectionDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderType;
@@ -79,7 +80,8 @@ final class MakerProtectionChecks
 
     private void set(final CommandAttributedDecoder event)
     {
-        if (CommandAttributedDecoder.maxQuantityNullValue() != event.maxQuantity())
+        if (SetMakerProtectionDecoder.TEMPLATE_ID == event.refTemplateId() &&
+            CommandAttributedDecoder.maxQuantityNullValue() != event.maxQuantity())
         {
             final Protection protection = new Protection();
             protection.maxQuantity = event.maxQuantity();

@@ -262,6 +262,11 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
+    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    {
+    }
+
+    @Override
     public void onLagLimit(final int maxLagSeconds)
     {
     }

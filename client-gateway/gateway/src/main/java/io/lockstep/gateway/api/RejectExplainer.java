@@ -257,7 +257,7 @@ final class RejectExplainer
             case STALE_REQUEST -> "it reached the exchange at " + NANOSECONDS.toMillis(outcome.clusterTimeNs()) +
                 ", after so many later orders that the exchange can no longer tell whether it is a repeat, or the " +
                 "gateway's clock is more than 60000 ms ahead of that time";
-            case BUSY -> "the exchange has no room for another order, or its settlement lags";
+            case BUSY -> "the exchange has no room for another order, its disks are full, or its settlement lags";
             default -> null;
         };
     }

@@ -81,6 +81,8 @@ final class Causes
                 this::mend, "LockstepUnsafeDefault"),
             cause("a node is killed", () -> exchange.kill(follower()), this::mend, "LockstepNodeDown"),
             cause("the bridge is killed", () -> exchange.kill(Instance.BRIDGE), this::mend, "LockstepProcessDown"),
+            cause("the bridge is killed under a limit on settlement lag", this::lagBehind, this::catchUp,
+                "LockstepLagLimitNear"),
             cause("a feed is killed", () -> exchange.kill(Instance.FEEDS.get(0)), this::mend, "LockstepFeedSilent"),
             cause("a folder is in the way of a feed's checkpoints", this::blockCheckpoints, this::mend,
                 "LockstepFeedCheckpointFailing"),
@@ -110,7 +112,8 @@ final class Causes
                 "LockstepOperationsStalled"),
             cause("a node was away while many traded", this::startLate, this::mend, "LockstepNodeBehind"),
             cause("somebody fills the disk", () -> disk.fill(20), () -> disk.free(), "LockstepDiskFilling"),
-            cause("somebody has filled the disk", () -> disk.fillUpTo(3), () -> disk.free(), "LockstepDiskFull"),
+            cause("somebody has filled the disk", () -> disk.fillUpTo(3), () -> disk.free(), "LockstepDiskFull",
+                "LockstepDiskGuard"),
             cause("one node is down, another has a slow disk, and many trade", this::slowDown, this::speedUp,
                 "LockstepSlowDisk", "LockstepSlowAnswers", "LockstepOverloaded"),
             cause("the gateway reaches one node's archive only, and that node is killed", this::hideEvents, this::mend,
@@ -174,6 +177,19 @@ final class Causes
         {
             assertTrue(client.send(command::applyAsLong).applied());
         }
+    }
+
+    /** Setting the limit emits the event that then waits. */
+    private void lagBehind()
+    {
+        exchange.kill(Instance.BRIDGE);
+        administer((commands) -> commands.setLagLimit(120));
+    }
+
+    private void catchUp()
+    {
+        administer((commands) -> commands.setLagLimit(0));
+        mend();
     }
 
     private void mend()

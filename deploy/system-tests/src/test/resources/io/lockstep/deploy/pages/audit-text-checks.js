@@ -26,6 +26,8 @@ says({ event: 'DeadMansSwitchChanged', accountId: 7, symbol: null, deadline: 1 }
 says({ event: 'CommandBarChanged', fingerprint: null }, 'Lifted the bars on commands.');
 says({ event: 'MessageLimitChanged', keyName: null, messagesPerSecond: 500 },
   'Set the message limit of all SBE keys: 500 a second.');
+says({ event: 'DiskGuardChanged', diskFull: false }, 'Accepted new orders again.');
+says({ event: 'TransferCapacityChanged', maxTransfers: 5000 }, 'Set the capacity of remembered transfers: 5000.');
 says({ event: 'LagLimitChanged', maxLagSeconds: 600 }, 'Set the limit on settlement lag: 600 s.');
 says({ event: 'FeatureLevelRaised', featureLevel: 9 }, 'Raised the feature level to 9.');
 says({ event: 'Later', count: 0, text: '', other: null }, 'Later: count 0');

@@ -24,6 +24,7 @@ import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.LagLimit;
+import io.lockstep.sbe.TransferCapacity;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -64,6 +65,7 @@ public final class AdminChangeResource
         router.signed("POST", "/api/v1/admin/order-limits", Permission.ADMIN, this::setOrderLimits);
         router.signed("POST", "/api/v1/admin/fill-limit", Permission.ADMIN, this::setFillLimit);
         router.signed("POST", "/api/v1/admin/lag-limit", Permission.ADMIN, this::setLagLimit);
+        router.signed("POST", "/api/v1/admin/transfer-capacity", Permission.ADMIN, this::setTransferCapacity);
         router.signed("POST", "/api/v1/admin/balance-adjustments", Permission.ADMIN, this::adjustBalance);
     }
 
@@ -293,6 +295,17 @@ public final class AdminChangeResource
             new PlainCommand("SetLagLimit", OrderInfo.NONE, true, (client) -> client.setLagLimit(seconds));
         return cluster.execute(call, call.attributed(command))
             .thenApply((outcome) -> AdminParams.applied(outcome).field("maxLagSeconds", seconds).endObject())
+            .thenAccept(call::reply);
+    }
+
+    private CompletableFuture<Void> setTransferCapacity(final HttpCall call)
+    {
+        final int count = (int)call.params().mandatoryLong("maxTransfers", TransferCapacity.MIN, TransferCapacity.MAX);
+        call.params().requireAllRead();
+        final PlainCommand command = new PlainCommand(
+            "SetTransferCapacity", OrderInfo.NONE, true, (client) -> client.setTransferCapacity(count));
+        return cluster.execute(call, call.attributed(command))
+            .thenApply((outcome) -> AdminParams.applied(outcome).field("maxTransfers", count).endObject())
             .thenAccept(call::reply);
     }
 

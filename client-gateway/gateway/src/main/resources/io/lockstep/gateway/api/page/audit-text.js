@@ -119,6 +119,9 @@ const SENTENCES = {
     `${messagesPerSecond > 0 ? `${messagesPerSecond} a second` : 'none'}.`),
   LagLimitChanged: ({ maxLagSeconds }) => (
     `Set the limit on settlement lag: ${maxLagSeconds > 0 ? `${maxLagSeconds} s` : 'none'}.`),
+  DiskGuardChanged: ({ diskFull }) => (
+    diskFull ? 'Stopped new orders, because the disks are nearly full.' : 'Accepted new orders again.'),
+  TransferCapacityChanged: ({ maxTransfers }) => `Set the capacity of remembered transfers: ${maxTransfers}.`,
   FeatureLevelRaised: ({ featureLevel }) => `Raised the feature level to ${featureLevel}.`,
   CancelRequested: ({ orderId }) => `Cancelled order ${orderId}.`,
   SiteChanged: siteText,

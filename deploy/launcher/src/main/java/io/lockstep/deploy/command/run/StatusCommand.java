@@ -10,6 +10,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.parts.SystemStatus;
 import io.lockstep.json.Json;
+import io.lockstep.status.NodeStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -61,6 +63,7 @@ public final class StatusCommand extends InstanceCommand
         else
         {
             printProcesses(status, !cluster.isEmpty(), out);
+            printDisks(status, out);
             printHops(status, out);
             status.cqlStore().ifPresent((store) -> out.printf("%nCQL store: %s%n", store));
             OwnStores.of(instance).describe().forEach((store) -> out.println("uses " + store));
@@ -121,6 +124,29 @@ public final class StatusCommand extends InstanceCommand
         }
         return age.longValue() < 0 ? "none" :
             "at " + cell(page, "snapshotLogPosition") + ", " + age.longValue() / 60 + " min ago";
+    }
+
+    static void printDisks(final SystemStatus status, final PrintWriter out)
+    {
+        final List<SystemStatus.Entry> nodes =
+            status.entries().stream().filter((entry) -> entry.node().diskFreeBytes() >= 0).toList();
+        if (nodes.isEmpty())
+        {
+            return;
+        }
+        out.println();
+        for (final SystemStatus.Entry entry : nodes)
+        {
+            final NodeStatus node = entry.node();
+            out.printf(Locale.ROOT, "disk of %s: %.1f GB free, of which %.1f GB are reserved; %s%n", entry.name(),
+                node.diskFreeBytes() / 1e9, Math.min(node.diskFreeBytes(), node.diskReserveBytes()) / 1e9,
+                node.diskDaysLeft().isPresent() ?
+                node.diskDaysLeft().getAsDouble() + " days left" : "no growth measured");
+        }
+        if (nodes.stream().anyMatch((entry) -> entry.node().isDiskFull()))
+        {
+            out.println("New orders are rejected, because the disks are nearly full. They resume when there is room.");
+        }
     }
 
     private static void printHops(final SystemStatus status, final PrintWriter out)

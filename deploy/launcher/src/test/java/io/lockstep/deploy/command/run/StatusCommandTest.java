@@ -1,6 +1,7 @@
 package io.lockstep.deploy.command.run;
 
 import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.status.NodeStatus;
 import org.junit.jupiter.api.Test;
 
 import java.io.PrintWriter;
@@ -27,5 +28,20 @@ class StatusCommandTest
             "gateway  -    3001   not running",
             "bridge   9    3011   no",
             "bridge is not ready: " + reason), text.toString().lines().skip(1).toList());
+    }
+
+    @Test
+    void shouldShowTheDaysLeftAndTheDiskGuard()
+    {
+        final StringWriter text = new StringWriter();
+        final String page = "{\"diskFreeBytes\":90000000000,\"diskReserveBytes\":50000000000,\"diskFull\":true," +
+            "\"diskDaysLeft\":2.5}";
+        StatusCommand.printDisks(new SystemStatus(List.of(
+            new SystemStatus.Entry("node0", "", 1, 1, "", NodeStatus.parse(page).fields(), true))),
+            new PrintWriter(text));
+
+        assertEquals(List.of("", "disk of node0: 90.0 GB free, of which 50.0 GB are reserved; 2.5 days left",
+            "New orders are rejected, because the disks are nearly full. They resume when there is room."),
+            text.toString().lines().toList());
     }
 }

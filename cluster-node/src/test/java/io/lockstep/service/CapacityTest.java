@@ -1,0 +1,151 @@
+package io.lockstep.service;
+
+import io.lockstep.sbe.TransferCapacity;
+import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.SetDiskGuardEncoder;
+import io.lockstep.sbe.client.SetTransferCapacityEncoder;
+import io.lockstep.sbe.common.Bool;
+import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.testing.TestClient;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+
+import static io.lockstep.sbe.common.RejectCode.BUSY;
+import static io.lockstep.sbe.common.RejectCode.INVALID_REFERENCE_DATA;
+import static io.lockstep.sbe.common.RejectCode.NONE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class CapacityTest
+{
+    private final ServiceFixture service = new ServiceFixture().startEmpty().setUp();
+    private long lastId;
+
+    @Test
+    void shouldRejectOnlyNewOrdersAndWithoutEventsWhileTheDisksAreFull()
+    {
+        assertEquals(NONE, send(order("resting")));
+        guard(Bool.TRUE);
+
+        final long eventSeq = service.events.eventSeq();
+        assertEquals(BUSY, send(order("late")));
+        assertEquals(BUSY, send(service.asks(1001, service.core.nowNs(), 100, 5_000_000)));
+        assertEquals(eventSeq, service.events.eventSeq());
+
+        assertEquals(NONE, send(service.massCancel(1001)));
+        assertEquals(0, service.core.openOrderCount());
+        assertEquals(NONE, send(service.deposit(1001, 1, 5, "late")));
+        assertEquals(NONE, send(service.createAccount(1003)));
+
+        guard(Bool.FALSE);
+        assertEquals(NONE, send(order("resumed")));
+    }
+
+    @Test
+    void shouldNotRejectTheCopyOfAPlacedOrder()
+    {
+        assertEquals(NONE, send(order("resting")));
+        guard(Bool.TRUE);
+
+        service.send(order("resting"));
+        assertEquals(0, service.status.counters().rejects(io.lockstep.core.types.RejectCode.BUSY));
+        assertEquals(BUSY, send(order("late")));
+    }
+
+    @Test
+    void shouldRejectASignedRequestOfAGatewayWithoutAnEvent()
+    {
+        guard(Bool.TRUE);
+        final long eventSeq = service.events.eventSeq();
+        final byte[] order = new byte[order("signed")];
+        service.buffer.getBytes(0, order);
+        final int offset = new IdempotentCommandEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .keyHigh(1).keyLow(1).requestTimeNs(service.core.nowNs())
+            .clientOrderIdReuse(ClientOrderIdReuse.AS_COMMAND).limit();
+        service.buffer.putBytes(offset, order);
+
+        assertEquals(BUSY, send(offset + order.length));
+        assertEquals(eventSeq, service.events.eventSeq());
+    }
+
+    @Test
+    void shouldRememberAsManyTransfersAsIsSet()
+    {
+        assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(TransferCapacity.MIN - 1)));
+        assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(TransferCapacity.MAX + 1)));
+        assertEquals(NONE, send(encodeCapacity(TransferCapacity.MIN)));
+        assertEquals(NONE, send(encodeCapacity(2_100)));
+        for (int i = service.core.capacities().transferCount(); i < 2_100; i++)
+        {
+            assertEquals(NONE, send(service.deposit(1001, 1, 5, "d" + i)));
+        }
+        assertEquals(BUSY, send(service.deposit(1001, 1, 5, "surplus")));
+        assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(2_099)));
+
+        assertEquals(NONE, send(encodeCapacity(TransferCapacity.MAX)));
+        assertEquals(NONE, send(service.deposit(1001, 1, 5, "more")));
+        assertEquals(RejectCode.DUPLICATE_TRANSFER_ID, send(service.deposit(1001, 1, 6, "d2099")));
+    }
+
+    @Test
+    void shouldKeepBothInTheSnapshotAndTheStateHash()
+    {
+        final Replica replica = new Replica(service.session);
+        apply(replica, service.genesis());
+        for (int i = 0; i < 2; i++)
+        {
+            final long stateHash = replica.service().core.stateHash();
+            apply(replica, 0 == i ? encodeGuard(Bool.TRUE) : encodeCapacity(9_000_000));
+            assertNotEquals(stateHash, replica.service().core.stateHash());
+        }
+
+        replica.apply(new Replica.Entry(Replica.Entry.Kind.SNAPSHOT, null, 0, 0, 0));
+        replica.crash(0, 0);
+
+        assertTrue(replica.service().core.capacities().isDiskFull());
+        assertEquals(9_000_000, replica.service().core.capacities().transferCapacity());
+    }
+
+    private void apply(final Replica replica, final int length)
+    {
+        final byte[] bytes = new byte[length];
+        service.buffer.getBytes(0, bytes);
+        replica.apply(new Replica.Entry(Replica.Entry.Kind.MESSAGE, bytes, 0, 0, ServiceFixture.NOW_NS));
+    }
+
+    private void guard(final Bool isFull)
+    {
+        assertEquals(NONE, send(encodeGuard(isFull)));
+    }
+
+    private int encodeGuard(final Bool isFull)
+    {
+        return new SetDiskGuardEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++lastId).diskFull(isFull).limit();
+    }
+
+    private int encodeCapacity(final int count)
+    {
+        return new SetTransferCapacityEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++lastId).maxTransfers(count).limit();
+    }
+
+    private int order(final String id)
+    {
+        final int length = service.limit(1001, Side.SELL, 5_000_000, 100, id);
+        service.newOrder.requestTimeNs(service.core.nowNs() + ++lastId);
+        return length;
+    }
+
+    private RejectCode send(final int length)
+    {
+        final DirectBuffer reply = service.send(length);
+        return ExecutionReportDecoder.TEMPLATE_ID == new MessageHeaderDecoder().wrap(reply, 0).templateId() ?
+            NONE : TestClient.result(reply).code();
+    }
+}
