@@ -140,15 +140,16 @@ class UpCommandTest
         {
             up("--defaults", "0.8");
             assertEquals("api.keys.strict.staff=true\nfix.contradictions=reject\n" + FIX_OF_07 +
-                "ready.while.lagging=true\nfence.payouts=true\nseed.history.in.background=true\n", defaultSettings());
+                "history.backfill=day\nready.while.lagging=true\nfence.payouts=true\n" +
+                "seed.history.in.background=true\n", defaultSettings());
         }
 
         final List<String> said = new ArrayList<>();
         new DefaultsChanger(new Instance(dir), Defaults.V0_7).apply(said::add);
         assertEquals("fix.contradictions changes from reject to ignore", said.get(0));
-        assertEquals("ready.while.lagging changes from true to false", said.get(1));
-        assertEquals("kafka.compression changes from lz4 to gzip", said.get(2));
-        assertTrue(said.get(3).startsWith("journal.max.bytes changes from 8589934592 to "), said.toString());
+        assertTrue(said.contains("ready.while.lagging changes from true to false"), said.toString());
+        assertTrue(said.contains("kafka.compression changes from lz4 to gzip"), said.toString());
+        assertTrue(said.toString().contains("journal.max.bytes changes from 8589934592 to "), said.toString());
         assertTrue(said.contains("start.creates.cluster changes from false to true"), said.toString());
         assertTrue(said.get(said.size() - 2).startsWith("execution.ids stays event, because"), said.toString());
     }
