@@ -70,6 +70,12 @@ public final class ToolCommandFactory
         return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.soak.SoakReport", arguments);
     }
 
+    /** Runs the program that makes the data of an old exchange. */
+    public static List<String> ager(final SourceTree sources, final List<String> arguments)
+    {
+        return java(sources, CLUSTER_MODULE, "io.lockstep.benchmarks.cluster.ExchangeAger", arguments);
+    }
+
     /** Runs the bridge benchmark without any store configuration. Use it only for {@code --help}. */
     public static List<String> settlementBench(final SourceTree sources, final List<String> arguments)
     {

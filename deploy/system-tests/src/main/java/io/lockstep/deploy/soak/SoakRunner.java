@@ -1,6 +1,7 @@
 package io.lockstep.deploy.soak;
 
 import io.lockstep.deploy.command.TemporaryExchange;
+import io.lockstep.deploy.command.measure.SoakCommand.AgeOptions;
 import io.lockstep.deploy.command.measure.SoakCommand.SoakOptions;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
@@ -14,6 +15,7 @@ import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.soak.UsageMeter.Usage;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -21,6 +23,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +53,10 @@ public final class SoakRunner implements IntSupplier
     {
         final SourceTree sources = SourceTree.find();
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("soak"));
+        if (options.age().comparesOperations())
+        {
+            return compareOperations(sources, instance);
+        }
         final Path folder =
             Objects.requireNonNullElse(options.report(), sources.defaultInstanceDir().resolveSibling("soak-report"));
         final Path metrics = folder.resolve("metrics");
@@ -58,7 +66,7 @@ public final class SoakRunner implements IntSupplier
                 "--report: " + metrics + " is not from a soak run and would be deleted; choose another directory");
         }
         PrometheusProcess.require();
-        final TemporaryExchange own = new TemporaryExchange(sources, instance);
+        final TemporaryExchange own = new TemporaryExchange(sources, instance).defaults(options.defaults());
         final Progress progress = new Progress(System.out);
         DirectoryTree.delete(metrics);
         progress.say("starting a temporary exchange; log: " + own.log());
@@ -66,12 +74,43 @@ public final class SoakRunner implements IntSupplier
         {
             write(instance.ownSettings(Instance.NODE), NODE_SETTINGS);
             write(folder.resolve("load.log"), "");
+            if (options.age().days() > 0)
+            {
+                AgedInstance.fill(sources, instance, options.age().days(), options.age().megabytesPerDay());
+            }
             exchange.up(new TreeSet<>(instance.processNames()));
             OverrideReporter.ofTemporaryExchange(instance, exchange.runningNames()).forEach(progress::say);
             return PrometheusProcess.during(
                 instance.config("prometheus.yml"), metrics, folder.resolve("prometheus.log"),
                 (prometheus) -> tradeAndReport(sources, instance, progress, prometheus, folder));
         }) ? 0 : 1;
+    }
+
+    private int compareOperations(final SourceTree sources, final Instance instance)
+    {
+        final int days = options.age().days();
+        final AgeReport report = new AgeReport(
+            measureOperations(sources, instance, days / AgeOptions.FACTOR), measureOperations(sources, instance, days));
+        report.table().forEach(System.out::println);
+        report.growing().forEach((operation) ->
+            System.out.println("FAIL  " + operation + ": reads over " + AgeReport.MAX_RATIO + " times as much"));
+        return report.growing().isEmpty() ? 0 : 1;
+    }
+
+    private Map<String, Usage> measureOperations(final SourceTree sources, final Instance instance, final int days)
+    {
+        final Map<String, Usage> usages = new LinkedHashMap<>();
+        final InstanceSettings settings = InstanceSettings.create(Ports.pickFree(), options.profile());
+        new TemporaryExchange(sources, instance).defaults(options.defaults()).useUnlocked(settings, (exchange) ->
+        {
+            // The scrub reads at a fixed rate, whatever the operation.
+            write(instance.ownSettings(Instance.NODE), "scrub.mb.per.second=0\n");
+            AgedInstance.fill(sources, instance, days, options.age().megabytesPerDay());
+            usages.putAll(
+                new OperationRunner(instance, exchange, options.age().hasStores(), new Progress(System.out)).run());
+            return true;
+        });
+        return usages;
     }
 
     private boolean tradeAndReport(

@@ -1,8 +1,11 @@
 package io.lockstep.deploy.command.measure;
 
 import io.lockstep.deploy.command.BaseCommand;
+import io.lockstep.deploy.command.DefaultsOption;
 import io.lockstep.deploy.instance.InstanceSettings.Profile;
+import io.lockstep.settings.Defaults;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -19,10 +22,20 @@ import java.util.concurrent.Callable;
 public final class SoakCommand extends BaseCommand implements Callable<Integer>
 {
     private static final int MAX_MINUTES = 30 * 24 * 60;
+    private static final int MAX_DAYS = 3_650;
+    private static final int MAX_MEGABYTES_PER_DAY = 100_000;
 
-    /** The options of {@code soak}. The report directory is null if not given. */
-    public record SoakOptions(int minutes, int rate, Profile profile, boolean isSteady, Path report)
+    /** The options of {@code soak}. The report directory and the defaults are null if not given. */
+    public record SoakOptions(
+        int minutes, int rate, Profile profile, boolean isSteady, Path report, Defaults defaults, AgeOptions age)
     {
+    }
+
+    /** The history with which the exchange begins. A new exchange has 0 days. */
+    public record AgeOptions(int days, int megabytesPerDay, boolean comparesOperations, boolean hasStores)
+    {
+        /** The old exchange of a comparison has this many times the history of the young one. */
+        public static final int FACTOR = 10;
     }
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "120",
@@ -46,12 +59,38 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
         description = "Directory for metrics and plots. Default: deploy/target/soak-report")
     private Path report;
 
+    @Mixin
+    private DefaultsOption defaults;
+
+    @Option(names = "--age", paramLabel = "DAYS", defaultValue = "0",
+        description = "Begin with an exchange of this age, which a real node makes on an artificial clock.")
+    private int ageDays;
+
+    @Option(names = "--mb-per-day", paramLabel = "N", defaultValue = "1",
+        description = "With --age: the megabytes of events in each past day. Default: ${DEFAULT-VALUE}")
+    private int megabytesPerDay;
+
+    @Option(names = "--operations",
+        description = "With --age: do not trade, but measure a start, a backup, a restore and the other operations. " +
+            "Exit code 1 if one reads over 1.3 times as much as on an exchange of a tenth of that age.")
+    private boolean comparesOperations;
+
+    @Option(names = "--no-stores", description = "With --operations: run without Cassandra, Kafka and the bridge.")
+    private boolean hasNoStores;
+
     @Override
     public Integer call()
     {
         require(minutes >= 1 && minutes <= MAX_MINUTES, "--minutes: must be 1 to " + MAX_MINUTES + ", not " + minutes);
         require(rate >= 1 && rate <= 1_000_000, "--rate: must be 1 to 1000000, not " + rate);
-        return SystemTestLoader.run(
-            "io.lockstep.deploy.soak.SoakRunner", spec, new SoakOptions(minutes, rate, profile, isSteady, report));
+        final int minDays = comparesOperations ? AgeOptions.FACTOR : 0;
+        require(ageDays >= minDays && ageDays <= MAX_DAYS,
+            "--age: must be " + minDays + " to " + MAX_DAYS + ", not " + ageDays);
+        require(megabytesPerDay >= 0 && megabytesPerDay <= MAX_MEGABYTES_PER_DAY,
+            "--mb-per-day: must be 0 to " + MAX_MEGABYTES_PER_DAY + ", not " + megabytesPerDay);
+        require(comparesOperations || !hasNoStores, "--no-stores: needs --operations");
+        final AgeOptions age = new AgeOptions(ageDays, megabytesPerDay, comparesOperations, !hasNoStores);
+        return SystemTestLoader.run("io.lockstep.deploy.soak.SoakRunner", spec,
+            new SoakOptions(minutes, rate, profile, isSteady, report, defaults.release(), age));
     }
 }

@@ -22,10 +22,17 @@ public final class CommandRunner
     private static final int LINES_SHOWN = 12;
 
     private final Path log;
+    private final long runTimeoutMs;
 
     public CommandRunner(final Path log)
     {
+        this(log, Await.TIMEOUT_MS);
+    }
+
+    public CommandRunner(final Path log, final long runTimeoutMs)
+    {
         this.log = log;
+        this.runTimeoutMs = runTimeoutMs;
     }
 
     /** @throws CommandFailure unless the exit code is 0. */
@@ -36,7 +43,7 @@ public final class CommandRunner
 
     void run(final List<String> command)
     {
-        final int code = exitCode(command, log, Await.TIMEOUT_MS);
+        final int code = exitCode(command, log, runTimeoutMs);
         if (0 != code)
         {
             throw new CommandFailure(String.join(" ", command) + " exited with code " + code + "; " + log +

@@ -1,0 +1,86 @@
+package io.lockstep.benchmarks.cluster;
+
+import io.lockstep.benchmarks.load.LoadInstrument;
+import io.lockstep.benchmarks.load.SbeSetup;
+import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.OrderRequest;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.tools.BlockingClient;
+
+import java.util.function.Supplier;
+
+/**
+ * The commands of an {@link ExchangeAger}. Most move the same resting orders, which makes events and leaves the state
+ * as large as it was. Exchanges of any age can therefore be compared, and their snapshots are quick. Single-threaded.
+ */
+final class AgedFlow implements AutoCloseable
+{
+    private static final long SELLER = 900_001;
+    private static final long BUYER = SELLER + 1;
+    private static final int RESTING_ORDERS = 1_000;
+    /** Above every price at which the load client trades or rests. */
+    private static final long RESTING_PRICE = 7_000_000;
+
+    private final BlockingClient client;
+    private long moveCount;
+
+    /** @param moveCount of the earlier sessions, so that no move repeats its order's price. */
+    AgedFlow(final ExchangeClient.Context context, final long moveCount)
+    {
+        client = new BlockingClient(context, new BlockingClient.Options());
+        this.moveCount = moveCount;
+    }
+
+    static void setUp(final Supplier<ExchangeClient.Context> contexts, final long chainId, final int hours)
+    {
+        try (SbeSetup setup = new SbeSetup(contexts.get(), SELLER, 2))
+        {
+            setup.begin(chainId);
+            setup.create();
+            setup.fund("aged", RESTING_ORDERS + hours);
+        }
+        try (AgedFlow flow = new AgedFlow(contexts.get(), 0))
+        {
+            flow.client.applyAll("resting order", RESTING_ORDERS, (index) -> (exchange) ->
+                exchange.newOrder(order(Side.SELL, RESTING_PRICE, restingId(index))));
+        }
+    }
+
+    void trade(final int hour)
+    {
+        client.applyAll("order of a trade", 2, (index) -> (exchange) ->
+            exchange.newOrder(order(0 == index ? Side.SELL : Side.BUY, LoadInstrument.MIDDLE_PRICE, "hour-" + hour)));
+    }
+
+    void move(final int count)
+    {
+        final long first = moveCount;
+        moveCount += count;
+        client.applyAll("move", count, (index) -> (exchange) -> exchange.moveOrder(
+            SELLER, LoadInstrument.INSTRUMENT_ID, 0, restingId((first + index) % RESTING_ORDERS),
+            RESTING_PRICE + 1 + (first + index) / RESTING_ORDERS % 2));
+    }
+
+    long moveCount()
+    {
+        return moveCount;
+    }
+
+    private static String restingId(final long index)
+    {
+        return "resting-" + index;
+    }
+
+    private static OrderRequest order(final Side side, final long price, final String clientOrderId)
+    {
+        return new OrderRequest().accountId(Side.SELL == side ? SELLER : BUYER)
+            .instrumentId(LoadInstrument.INSTRUMENT_ID).side(side).price(price).quantity(LoadInstrument.QUANTITY)
+            .clientOrderId(clientOrderId);
+    }
+
+    @Override
+    public void close()
+    {
+        client.close();
+    }
+}

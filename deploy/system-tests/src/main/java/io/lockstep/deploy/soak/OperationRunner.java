@@ -1,0 +1,143 @@
+package io.lockstep.deploy.soak;
+
+import io.lockstep.deploy.chaos.topology.CommandRunner;
+import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.LocalExchange;
+import io.lockstep.deploy.parts.NodeStatusClient;
+import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.Progress;
+import io.lockstep.deploy.soak.UsageMeter.Usage;
+import io.lockstep.util.UncheckedIo;
+
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Runs an operator's commands on a stopped exchange, as the manual has them, and measures each operation. */
+final class OperationRunner
+{
+    /** The first backup, the first verify and the filling of the stores handle the whole history. */
+    private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(6);
+
+    private final Map<String, Usage> usages = new LinkedHashMap<>();
+    private final Instance instance;
+    private final LocalExchange exchange;
+    private final boolean hasStores;
+    private final Progress progress;
+    private final UsageMeter meter;
+    private final CommandRunner commands;
+    private final Path backups;
+
+    OperationRunner(
+        final Instance instance, final LocalExchange exchange, final boolean hasStores, final Progress progress)
+    {
+        this.instance = instance;
+        this.exchange = exchange;
+        this.hasStores = hasStores;
+        this.progress = progress;
+        commands = new CommandRunner(instance.log("operations"), TIMEOUT_MS);
+        backups = instance.dir().resolve("backups");
+        // What the stores read depends on their compactions, and not on the operation.
+        meter = new UsageMeter(() -> instance.processNames().stream()
+            .filter((name) -> !Instance.STORES.contains(name))
+            .flatMap((name) -> exchange.supervisor().livePid(name).stream().boxed()).toList());
+    }
+
+    Map<String, Usage> run()
+    {
+        up();
+        if (hasStores)
+        {
+            awaitSettlement();
+        }
+        exchange.down();
+        measure("start", this::up);
+
+        final int leader = new NodeStatusClient(instance).leader();
+        measure("election", () -> lockstep("node", "move-leader"));
+        exchange.killNode(leader);
+        DirectoryTree.delete(instance.data(Instance.node(leader)));
+        measure("replaced node", () -> lockstep("node", "start", Integer.toString(leader)));
+        measure("new gateway", () -> up("--gateways=2"));
+        up("--gateways=1");
+
+        measureSecond("daily backup", "backup", backups.toString(), "--keep=2");
+        if (hasStores)
+        {
+            measureSecond("daily verify", "verify", "--checkpoints=" + instance.dir().resolve("checkpoints"));
+        }
+        // The restore loses these trades.
+        trade();
+        measure("restore", () -> recover("restore", newestBackup().toString()));
+        measure("new standby", () -> up("--standby"));
+        measure("promotion", () -> recover("promote"));
+        return usages;
+    }
+
+    private void up(final String... options)
+    {
+        final List<String> arguments = new ArrayList<>(List.of("up", hasStores ? "--no-warm-up" : "--no-stores"));
+        arguments.addAll(List.of(options));
+        lockstep(arguments.toArray(String[]::new));
+    }
+
+    private void awaitSettlement()
+    {
+        final long eventSeq = new NodeStatusClient(instance).ofLeader().eventSeq();
+        final URI bridge = URI.create("http://127.0.0.1:" + instance.settings().ports().bridge());
+        progress.say("filling the stores up to event " + eventSeq);
+        Await.require(TIMEOUT_MS,
+            () -> StatusPageClient.get(bridge, "/status").fields().get("ackedEventSeq") instanceof Number acked &&
+                acked.longValue() >= eventSeq,
+            () -> "the stores lack event " + eventSeq + "; see " + instance.log(Instance.BRIDGE));
+    }
+
+    private void measureSecond(final String operation, final String... command)
+    {
+        lockstep(command);
+        trade();
+        measure(operation, () -> lockstep(command));
+    }
+
+    /** Returns when the stores have the trades. */
+    private void trade()
+    {
+        lockstep("load", "--rate=10", "--duration=1", "--warm-up=0", "--accounts=2", "--rows=" + hasStores);
+    }
+
+    private void recover(final String... command)
+    {
+        lockstep(command);
+        lockstep("loss", "apply");
+        lockstep("open", "--no-wait", "--without-standby");
+        trade();
+    }
+
+    private Path newestBackup()
+    {
+        return UncheckedIo.list(backups).stream().filter(Files::isDirectory)
+            .max(Comparator.comparing(Path::toString)).orElseThrow();
+    }
+
+    private void measure(final String operation, final Runnable action)
+    {
+        final Usage usage = meter.measure(action);
+        usages.put(operation, usage);
+        progress.say(operation + ": " + usage.durationMs() + " ms, " + (usage.readBytes() >> 20) + " MB read");
+    }
+
+    private void lockstep(final String... arguments)
+    {
+        commands.lockstep(
+            Stream.concat(Stream.of(arguments), Stream.of("--dir=" + instance.dir())).toArray(String[]::new));
+    }
+}
