@@ -33,6 +33,9 @@ healthy:
   archive_recorder_total_write_time{instance="n0"}: 0+3000000000x400
   lockstep_disk_free_bytes{instance="n0",folder="data.dir"}: 900000000000-1000000x400
   lockstep_disk_size_bytes{instance="n0",folder="data.dir"}: 1000000000000x400
+  lockstep_disk_guard{instance="n0"}: '0x400'
+  lockstep_settlement_lag_seconds{instance="n0"}: 1x400
+  lockstep_settlement_lag_limit_seconds{instance="n0"}: '0x400'
   lockstep_bridge_event_seq{instance="b",stage="kafka"}: 0+15000x400
   lockstep_bridge_event_seq{instance="b",stage="cql"}: 0+15000x400
   lockstep_bridge_stored_events_total{instance="b",sink="kafka"}: 0+15000x400
