@@ -1,12 +1,7 @@
 # The whole exchange in containers, with ScyllaDB as the CQL store. See README.md beside this file.
 name: lockstep
 
-x-logging: &logging
-  driver: json-file
-  options: {max-size: 256m, max-file: "4"}
-
 x-process: &process
-  logging: *logging
   image: lockstep:0.8.0
   user: "${LOCKSTEP_UID:-1000}:${LOCKSTEP_GID:-1000}"
   restart: unless-stopped
@@ -130,7 +125,6 @@ services:
 
   kafka:
     image: apache/kafka:4.3.2
-    logging: *logging
     restart: unless-stopped
     stop_grace_period: 30s
     mem_limit: 1g
@@ -163,7 +157,6 @@ services:
 
   scylla:
     image: scylladb/scylla:2025.4.10
-    logging: *logging
     restart: unless-stopped
     stop_grace_period: 60s
     command: [--smp, "1", --memory, 1G, --overprovisioned, "1", --developer-mode, "1"]

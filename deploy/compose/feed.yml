@@ -8,9 +8,6 @@ services:
 
   feed-a: &feed
     image: lockstep:0.8.0
-    logging:
-      driver: json-file
-      options: {max-size: 256m, max-file: "4"}
     user: "${LOCKSTEP_UID:-1000}:${LOCKSTEP_GID:-1000}"
     restart: unless-stopped
     stop_grace_period: 30s
