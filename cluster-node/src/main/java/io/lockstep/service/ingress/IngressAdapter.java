@@ -236,7 +236,8 @@ public final class IngressAdapter
         }
         return switch (decoder.kind().deduplication.scope())
         {
-            case ORDER, MOVE -> true;
+            // A replacement may only cancel the rest of its order, which the core must decide.
+            case ORDER, MOVE -> CommandKind.REPLACE_ORDER != decoder.kind();
             case QUOTES -> decoder.levelCount() > 0;
             default -> false;
         };
