@@ -110,7 +110,7 @@ public record NodeConfiguration(
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
         "folder of the event archive; the node copies its events there, and deletes none that are not in it");
     private static final Setting<Long> PEER_LOG = KEYS.add(
-        "log.keep.for.peers.mb", Rule.number(0, 1L << 30, "MB"), Long.toString(Upkeep.DEFAULT_PEER_LOG_BYTES >> 20),
+        ChangedDefault.PEER_LOG, Rule.number(0, 1L << 30, "MB"),
         "log that the node keeps before its two snapshots for a peer that is down or behind, 0 for unlimited; " +
         "a peer that needs more rebuilds itself");
     private static final Setting<Long> SCRUB_RATE = KEYS.add(
@@ -219,7 +219,7 @@ public record NodeConfiguration(
         Duration snapshotInterval, SnapshotMode snapshotMode, Duration eventRetention, Path eventArchive,
         long scrubMegabytesPerSecond, boolean compressesArchive, long peerLogBytes)
     {
-        public static final long DEFAULT_PEER_LOG_BYTES = 16L << 30;
+        public static final long DEFAULT_PEER_LOG_BYTES = Long.MAX_VALUE;
         public static final long DEFAULT_SCRUB_RATE = 8;
         /** Sentinel: events are never deleted. */
         public static final Duration FOR_EVER = EventPurger.FOR_EVER;

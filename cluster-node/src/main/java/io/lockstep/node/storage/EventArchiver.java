@@ -70,7 +70,8 @@ public final class EventArchiver extends StoppableLoop
             {
                 copy(purger.ranges());
             }
-            purger.purge(this::confirm, true);
+            // A reader of release 0.7.0 may lack the archive, and would halt if it were evicted.
+            purger.purge(this::confirm, compresses);
             status.onRoundDone();
             if (null != lastFailure)
             {

@@ -80,6 +80,10 @@ public enum ChangedDefault
         "the event archive takes several times the space",
         "Upgrade every reader of the archive, also your own `EventTail`. " +
         "Release 0.7.0 rejects the key, and cannot read the compressed files"),
+    PEER_LOG("log.keep.for.peers.mb", "node", V0_8, "0", "16384",
+        "a node that stays down stops the purge of the log, until the others' disks are full",
+        "A node that needs more log cannot help to elect a leader until it has rebuilt itself. " +
+        "Release 0.7.0 rejects the key"),
     CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
         "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback"),
