@@ -1,14 +1,18 @@
 package io.lockstep.node;
 
 import io.aeron.archive.client.AeronArchive;
+import io.lockstep.aeronpatch.CatalogImage;
 import io.lockstep.node.backup.BackupStore;
 import io.lockstep.node.backup.NodeEventSource;
 import io.lockstep.node.backup.RoomGuard;
 import io.lockstep.node.backup.SegmentCollector;
 import io.lockstep.node.integrity.HistoryFetcher;
+import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.NodeRebuilder;
+import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.settings.SettingsException;
+import io.lockstep.status.NodeStatus;
 import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -87,7 +91,7 @@ public final class NodeBackup implements Callable<Integer>
         }
         try
         {
-            copy(node, folder, null, new RoomGuard(folder, node.dataDir(), reserveMb), false);
+            copy(node, folder, null, new RoomGuard(folder, node.dataDir(), node.diskReservePercent() > 0, reserveMb), false);
         }
         catch (final RoomGuard.NoRoomException ex)
         {
@@ -119,9 +123,23 @@ public final class NodeBackup implements Callable<Integer>
                 archive.storage(), () -> HistoryFetcher.snapshotEventPosition(folder), () -> room.require(0));
             archive.closeArchive();
             result = new SegmentCollector(folder, nodes, store, room).collect(isRecheck);
+            requireHistory(archive.storage(), folder);
         }
         NodeRebuilder.markComplete(folder);
         return result;
+    }
+
+    /** The only node with all events may have stopped meanwhile. The others' missing events then look purged. */
+    private static void requireHistory(final StorageContext storage, final Path folder) throws IOException
+    {
+        final var events = CatalogImage.read(folder.resolve(StorageContext.ARCHIVE_FOLDER)).newestEvents();
+        if (storage.peerStatuses().stream().anyMatch(NodeStatus::lacksHistory) &&
+            HistoryMarker.positions(storage.askPeers(HistoryMarker.PAGE)).stream()
+            .anyMatch((wanted) -> wanted + events.files().fileLength() <= events.startPosition()))
+        {
+            throw new IOException("the backup lacks the events before position " + events.startPosition() +
+                ", which a node is still fetching; repeat it when one has missingHistoryBytes 0");
+        }
     }
 
     /** Configures the backup as an extra member that talks to the nodes but never joins the cluster. */

@@ -84,8 +84,11 @@ public final class ScheduledBackup
                 throw new SettingsException("LOCKSTEP_BACKUP_MOUNTED: must be true or false, not " + mounted);
             }
             final NodeConfiguration node = NodeConfiguration.read(config);
+            final boolean needsMark = isMounted || Boolean.parseBoolean(mounted);
+            // In the released form, a backup that succeeds has never inherited damage.
+            isRecheck |= !needsMark && !S3Client.isLocation(folder);
             final BackupStore store = !S3Client.isLocation(folder) ?
-                new FolderStore(Path.of(folder).toAbsolutePath(), isMounted || Boolean.parseBoolean(mounted)) :
+                new FolderStore(Path.of(folder).toAbsolutePath(), needsMark) :
                 new S3Store(new S3Client(folder, System.getenv()), Objects.requireNonNullElse(
                 workDir, node.dataDir().toAbsolutePath().getParent()).resolve("backup-work"));
             final ScheduledBackup backups =
@@ -134,7 +137,7 @@ public final class ScheduledBackup
         boolean isOutOfRoom = false;
         try
         {
-            final RoomGuard room = new RoomGuard(unfinished, node.dataDir(), reserveMb);
+            final RoomGuard room = new RoomGuard(unfinished, node.dataDir(), node.diskReservePercent() > 0, reserveMb);
             final SegmentCollector.Result result = NodeBackup.copy(node, unfinished, store, room, isRecheck);
             sizeBytes = UncheckedIo.sizeBytes(unfinished) + (store.isLocal() ? 0 : result.segmentBytes());
             backup = store.commit(name, result.segments(), kept, room);

@@ -31,8 +31,11 @@ public final class RoomGuard
         }
     }
 
-    /** @param reserveMb what must stay free; null for the default, which is larger on the node's own disk. */
-    public RoomGuard(final Path folder, final Path nodeDataDir, final Long reserveMb)
+    /**
+     * @param hasNodeReserve whether the node rejects orders on a nearly full disk.
+     * @param reserveMb what must stay free; null for the default, which is larger on the disk of such a node.
+     */
+    public RoomGuard(final Path folder, final Path nodeDataDir, final boolean hasNodeReserve, final Long reserveMb)
     {
         this.folder = folder;
         if (null != reserveMb)
@@ -45,7 +48,7 @@ public final class RoomGuard
         }
         else
         {
-            reserveBytes = Files.exists(nodeDataDir) && device(folder).equals(device(nodeDataDir)) ?
+            reserveBytes = hasNodeReserve && Files.exists(nodeDataDir) && device(folder).equals(device(nodeDataDir)) ?
                 capacityBytes(folder.toFile()) / 100 * NODE_RESERVE_PERCENT : OTHER_RESERVE_BYTES;
         }
     }

@@ -70,7 +70,8 @@ final class OperationRunner
         measure("new gateway", () -> up("--gateways=2"));
         up("--gateways=1");
 
-        measureSecond("daily backup", "backup", backups.toString(), "--keep=2");
+        UncheckedIo.run(() -> Files.createFile(Files.createDirectories(backups).resolve("lockstep-backups")));
+        measureSecond("daily backup", "backup", backups.toString(), "--keep=2", "--mounted");
         if (hasStores)
         {
             measureSecond("daily verify", "verify", "--checkpoints=" + instance.dir().resolve("checkpoints"));
