@@ -67,7 +67,7 @@ class NodeMetricsTest
             assertEquals(
                 Set.of("lockstep_snapshot_age_seconds", "lockstep_compared_event_seq", "lockstep_compared_hash",
                     "lockstep_storage_repair_age_seconds", "lockstep_key_messages_per_second",
-                    "lockstep_key_message_limit"),
+                    "lockstep_key_message_limit", "lockstep_disk_days_left"),
                 first.missing(NodeMetrics.LIST));
 
             cluster.stop(0);

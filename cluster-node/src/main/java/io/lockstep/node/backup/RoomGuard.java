@@ -11,7 +11,7 @@ import java.nio.file.Path;
 public final class RoomGuard
 {
     public static final String OPTION_HELP =
-        "Stop before less than N MiB are free. By default that is 10 %% of the node's disk, and 64 MiB of another.";
+        "Stop before less than N MiB are free. By default that is 64, or 10 %% of the disk of a node with a reserve.";
 
     private static final long MAX_RESERVE_MB = 1L << 30;
     private static final int NODE_RESERVE_PERCENT = 10;

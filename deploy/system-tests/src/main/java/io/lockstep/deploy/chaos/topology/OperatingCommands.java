@@ -29,6 +29,8 @@ final class OperatingCommands
         gateway | admin unfreeze 9007199254740990 --reason drill | 0 |
         gateway | admin lift-fence --reason drill                | 0 |
         gateway | admin set-fence --reason drill                 | 0 |
+        gateway | admin set-lag-limit --max-lag-seconds 0        | 0 |
+        gateway | admin set-transfer-capacity --max-transfers 4000000 | 0 |
         bridge  | settlement pause cql --reason drill            | 0 | cql: PAUSED drill
         bridge  | settlement resume cql --shard 1                | 0 | cql: RUNNING
         bridge  | settlement rebuild-topic reference.data --yes  | 0 | kafka: RUNNING
