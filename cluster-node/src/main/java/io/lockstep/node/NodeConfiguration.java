@@ -109,14 +109,14 @@ public record NodeConfiguration(
         "added to events.keep.days, for a retention of less than a day");
     private static final Setting<Path> EVENT_ARCHIVE = KEYS.addOptional("events.archive.dir", Rule.path(), "none",
         "folder of the event archive; the node copies its events there, and deletes none that are not in it");
-    private static final Setting<Long> PEER_LOG = KEYS.add(
-        ChangedDefault.PEER_LOG, Rule.number(0, 1L << 30, "MB"),
-        "log that the node keeps before its two snapshots for a peer that is down or behind, 0 for unlimited; " +
-        "a peer that needs more rebuilds itself");
     private static final Setting<Long> SCRUB_RATE = KEYS.add(
         "scrub.mb.per.second", Rule.number(0, 10_000, "MB/s"), Long.toString(Upkeep.DEFAULT_SCRUB_RATE),
         "rate at which the node reads its files in the background to find and repair damage; 0 for no scrub");
     private static final Setting<Defaults> DEFAULTS = KEYS.addDefaults();
+    private static final Setting<Long> PEER_LOG = KEYS.add(
+        ChangedDefault.PEER_LOG, Rule.number(0, 1L << 30, "MB"),
+        "log that the node keeps before its two snapshots for a peer that is down or behind, 0 for unlimited; " +
+        "a peer that needs more rebuilds itself");
     private static final Setting<Boolean> ARCHIVE_COMPRESSION = KEYS.add(
         ChangedDefault.ARCHIVE_COMPRESSION, Rule.flag(),
         "whether the node compresses the files that it adds to the event archive; release 0.7.0 cannot read those");
