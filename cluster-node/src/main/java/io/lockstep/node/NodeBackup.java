@@ -91,7 +91,8 @@ public final class NodeBackup implements Callable<Integer>
         }
         try
         {
-            copy(node, folder, null, new RoomGuard(folder, node.dataDir(), node.diskReservePercent() > 0, reserveMb), false);
+            final RoomGuard room = new RoomGuard(folder, node.dataDir(), node.diskReservePercent() > 0, reserveMb);
+            copy(node, folder, null, room, false);
         }
         catch (final RoomGuard.NoRoomException ex)
         {
