@@ -3,13 +3,17 @@ package io.lockstep.service;
 import io.lockstep.sbe.TransferCapacity;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.SetDiskGuardEncoder;
 import io.lockstep.sbe.client.SetTransferCapacityEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.testing.TestClient;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
@@ -44,6 +48,24 @@ class CapacityTest
 
         guard(Bool.FALSE);
         assertEquals(NONE, send(order("resumed")));
+    }
+
+    /** Only the core can tell a replacement that merely cancels the rest. Its reject has an event. */
+    @Test
+    void shouldLetTheCoreRejectAReplacement()
+    {
+        assertEquals(NONE, send(order("resting")));
+        guard(Bool.TRUE);
+
+        final long eventSeq = service.events.eventSeq();
+        final int length = new ReplaceOrderEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(1).accountId(1001).orderId(ReplaceOrderEncoder.orderIdNullValue()).price(5_000_001)
+            .quantity(100).requestTimeNs(service.core.nowNs() + ++lastId).instrumentId(1).orderType(OrderType.LIMIT)
+            .timeInForce(TimeInForce.GTC).selfTradePrevention(SelfTradePrevention.NULL_VAL)
+            .origClientOrderId("resting").clientOrderId("next").limit();
+        assertEquals(BUSY, send(length));
+        assertEquals(eventSeq + 1, service.events.eventSeq());
+        assertEquals(1, service.core.openOrderCount());
     }
 
     @Test
