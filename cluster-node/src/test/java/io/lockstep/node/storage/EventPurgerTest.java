@@ -243,15 +243,23 @@ class EventPurgerTest
     }
 
     @Test
-    void shouldEvictAReaderThatHangsInArchivedEvents() throws IOException
+    void shouldEvictAReaderThatHangsInArchivedEventsOnlyFromACompressedArchive() throws IOException
     {
         fill(2L * FILE_LENGTH + 1);
-        final EventArchiver archiver = archiver(mountedStore());
+        final EventArchive store = mountedStore();
+        final EventArchiver patient = archiver(store);
+        compresses = true;
+        final EventArchiver archiver = archiver(store);
         unneeded = publication.position();
         try (AeronArchive client = AeronArchive.connect(client());
             Subscription reader = client.replay(recordingId, 0, Long.MAX_VALUE, "aeron:ipc", 77))
         {
             Await.until("the replay has begun", reader::isConnected);
+            // With no retention, the second round would evict the reader, and a later one would delete.
+            for (int round = 0; round < 10; round++)
+            {
+                patient.runRound();
+            }
             archiver.runRound();
             assertEquals(0, archive.getStartPosition(recordingId));
 
