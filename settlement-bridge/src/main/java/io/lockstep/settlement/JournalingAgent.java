@@ -195,6 +195,9 @@ final class JournalingAgent extends StoppableLoop
         {
             LOG.warn("journal discarded: {}", reason);
             journal.discard();
+            // An undo gives the sinks a position from which the nodes can continue.
+            start = Start.SINKS;
+            halted = false;
         }
         if (journal.lastEventSeq() > 0)
         {
@@ -336,7 +339,7 @@ final class JournalingAgent extends StoppableLoop
         {
             LOG.error("ALARM tail halted: {}", error);
             halted = true;
-            while (!isStopped())
+            while (!isStopped() && null == damage.get())
             {
                 pause(RETRY_NS);
             }

@@ -13,6 +13,7 @@ import io.lockstep.settlement.cql.RetentionValidator;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.kafka.CodecDirSelector;
 import io.lockstep.settlement.kafka.KafkaSink;
+import io.lockstep.settlement.loss.ForkReader;
 import io.lockstep.settlement.loss.LossRecords;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.ConfigurationLoader;
@@ -128,7 +129,8 @@ public final class SettlementBridge implements AutoCloseable
     {
         return new SinkRunner(sink, status, journal, source, new SinkCommands(configuration.journalDir(), sink.name()),
             tail::journalDamaged, configuration.batchMaxEvents())
-            .recordedLosses(new LossRecords(configuration.lossDir())::covers);
+            .recordedLosses(new LossRecords(configuration.lossDir())::covers)
+            .recordedForks(() -> ForkReader.newest(configuration));
     }
 
     /** Infers from the ack sender's cluster session whether the cluster has a leader. */

@@ -21,6 +21,7 @@ public final class RandomTraffic
     private final EventStreamFixture stream;
     private final Random random;
     private long lastPrice = 5_000_000;
+    private long stepNs;
 
     RandomTraffic(final EventStreamFixture stream, final long seed)
     {
@@ -34,6 +35,15 @@ public final class RandomTraffic
         final EventStreamFixture stream = new EventStreamFixture();
         stream.timeNs += offsetNs;
         return new RandomTraffic(stream.begin(), seed).run(count);
+    }
+
+    /** Like {@link EventStreamFixture#random}, with a second between two steps. */
+    public static EventStreamFixture withWindows(final long seed, final int count)
+    {
+        final RandomTraffic traffic = new RandomTraffic(new EventStreamFixture().begin(), seed);
+        traffic.stepNs = 1_000_000_000;
+
+        return traffic.run(count);
     }
 
     EventStreamFixture run(final int count)
@@ -81,6 +91,7 @@ public final class RandomTraffic
 
     private void one(final int kind)
     {
+        stream.timeNs += stepNs;
         final long maker = account();
         final long price = 4_900_000 + random.nextInt(200_000);
         final long quantity = 10 + random.nextInt(50_000);

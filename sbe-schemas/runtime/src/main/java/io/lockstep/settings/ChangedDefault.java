@@ -45,6 +45,10 @@ public enum ChangedDefault
         "a backlog can take almost all of the journal's disk",
         "After a restore, the record of lost changes needs another source for evicted events. " +
         "Release 0.7.0 rejects the key"),
+    KAFKA_REALIGN("kafka.realign.from", "bridge", V0_8, "first", "fork",
+        "after a restore, new records wait until the topics have all events again",
+        "Each consumer must accept topics that [begin at the fork](recovery.md#the-stores). " +
+        "Release 0.7.0 rejects the key, and such topics"),
     PAYOUT_FENCE("fence.payouts", "standby", V0_7, "false", "true",
         "without the payout fence, two sites can both pay a withdrawal",
         "A standby that has a copy already needs `admin set-fence`. Withdrawals then stop while it is down"),

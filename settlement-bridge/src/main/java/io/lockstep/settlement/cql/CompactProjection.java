@@ -53,7 +53,7 @@ final class CompactProjection implements Projection
         transfers = new RowBatch(wallClockMs, KeyRange.ALL);
     }
 
-    private static RowKey keyOf(final CompactKey key)
+    static RowKey keyOf(final CompactKey key)
     {
         return RowKey.of(Table.of(key.table()), Arrays.stream(key.values()).boxed().toArray());
     }
@@ -118,7 +118,7 @@ final class CompactProjection implements Projection
         hasBegun = true;
     }
 
-    private static Row rowOf(final CompactRow row, final long latestMicros)
+    static Row rowOf(final CompactRow row, final long latestMicros)
     {
         final CompactTable table = row.key().table();
         final long timeMicros = Math.min(latestMicros, TimeUnit.NANOSECONDS.toMicros(row.timeNs()));

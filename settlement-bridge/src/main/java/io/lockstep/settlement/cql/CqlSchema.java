@@ -35,6 +35,8 @@ public final class CqlSchema
     /** The schema version that this code writes. Adding tables or columns does not change it. */
     public static final int VERSION = 4;
 
+    /** The version of a store with an undone fork. An earlier release's writes would lose against its rows. */
+    public static final int UNDONE_VERSION = 5;
     static final String VERSION_TABLE = "schema_version";
 
     private static final String COMPACT_FILE = "compact.cql";
@@ -145,7 +147,7 @@ public final class CqlSchema
             .stream().map((row) -> row.getString(0)).collect(Collectors.toSet());
     }
 
-    /** ScyllaDB may keep expired rows until a repair. The bridge deletes none, so a purge can resurrect none. */
+    /** ScyllaDB may keep expired rows until a repair. The bridge deletes rows only in an undo. */
     private static void purgeWithoutRepair(final DdlRunner changes, final SettlementConfiguration configuration)
     {
         final StoreInspector store = changes.inspect();
@@ -262,6 +264,18 @@ public final class CqlSchema
             .filter((id) -> id.contains(".")).collect(Collectors.toSet());
     }
 
+    static WriteTimestamps timestamps(final CqlSession session, final String keyspace)
+    {
+        return WriteTimestamps.of(versions(session, keyspace).keySet());
+    }
+
+    static void addFork(final CqlSession session, final String keyspace, final WriteTimestamps.Stamp stamp)
+    {
+        session.execute(SimpleStatement.newInstance("INSERT INTO " + keyspace + '.' + VERSION_TABLE +
+            " (id, version) VALUES (?, ?)", CqlSink.MAIN, UNDONE_VERSION).setIdempotent(true));
+        putVersion(session, keyspace, stamp.id(), 0);
+    }
+
     private static Map<String, Integer> versions(final CqlSession session, final String keyspace)
     {
         final Map<String, Integer> versions = new HashMap<>();
@@ -333,10 +347,10 @@ public final class CqlSchema
         }
     }
 
-    /** Halts the sink unless the store's schema version is {@link #VERSION}. */
+    /** Halts the sink unless this code can write a store of that schema version. */
     static void requireOwn(final int version, final String keyspace)
     {
-        if (VERSION != version)
+        if (VERSION != version && UNDONE_VERSION != version)
         {
             throw new SinkHaltedException("the store's schema is version " + version + ", this bridge writes " +
                 VERSION + (version > VERSION ? ": it must be upgraded" :

@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.EventSink;
+import io.lockstep.settlement.sink.Fork;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -265,6 +267,8 @@ public final class CqlSink implements EventSink
     {
         final StoreProgress progress = store.progress();
         final String name = nodes.current().name();
+        // After the progress, because an undo stores its fork before it moves the positions.
+        statements.stampedBy(CqlSchema.timestamps(session, configuration.cqlKeyspace()));
         synced = progress.onDisk();
         storedSyncedSeq = synced.eventSeq();
         appended = new Mark(progress.trades(store.tradesId(), name), 0);
@@ -572,6 +576,21 @@ public final class CqlSink implements EventSink
         try (CqlSession own = CqlSessions.open(configuration))
         {
             CqlSchema.dropTables(own, configuration);
+        }
+    }
+
+    @Override
+    public boolean undoes(final Callable<Boolean> hasFirstEvent)
+    {
+        return CqlUndoer.supports(configuration);
+    }
+
+    @Override
+    public void undo(final Fork fork, final SettlementEvent next) throws Exception
+    {
+        try (CqlSession own = CqlSessions.open(configuration))
+        {
+            new CqlUndoer(own, configuration, status, watchers.apply(own), fork).run(feed, next);
         }
     }
 

@@ -104,6 +104,12 @@ final class RowAggregator
         return part;
     }
 
+    /** Returns the deltas of the batch's events, in order. */
+    List<Row> deltas()
+    {
+        return parts.stream().map(Sum::row).toList();
+    }
+
     /** Returns the aggregates that the batch has changed, except those that are held back. */
     Collection<Row> finish()
     {
@@ -202,7 +208,7 @@ final class RowAggregator
         return (Long)row.get("event_seq");
     }
 
-    private static Object[] addUp(final Table table, final Object[] sum, final Object[] next)
+    static Object[] addUp(final Table table, final Object[] sum, final Object[] next)
     {
         for (int i = table.primaryKeyColumns(); i < sum.length; i++)
         {

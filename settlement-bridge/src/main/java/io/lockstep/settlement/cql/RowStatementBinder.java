@@ -30,6 +30,7 @@ final class RowStatementBinder
     private final Map<RecordKind, Long> retentionSeconds = new EnumMap<>(RecordKind.class);
     private final Map<RecordKind, Integer> secondsLeft = new EnumMap<>(RecordKind.class);
     private TableWatcher watcher;
+    private WriteTimestamps timestamps = WriteTimestamps.NONE;
 
     interface Target
     {
@@ -66,6 +67,7 @@ final class RowStatementBinder
     private RowStatementBinder(final RowStatementBinder other)
     {
         packer = other.packer;
+        timestamps = other.timestamps;
         inserts.putAll(other.inserts);
         retentionSeconds.putAll(other.retentionSeconds);
     }
@@ -74,6 +76,14 @@ final class RowStatementBinder
     RowStatementBinder copy()
     {
         return new RowStatementBinder(this);
+    }
+
+    /** Applies to this instance and to later copies. */
+    RowStatementBinder stampedBy(final WriteTimestamps ofStore)
+    {
+        timestamps = ofStore;
+
+        return this;
     }
 
     /** Shows the watcher the rows that this binder sends. Null for none. */
@@ -133,7 +143,7 @@ final class RowStatementBinder
             }
             marker++;
         }
-        builder.setLong(marker, row.timestampMicros());
+        builder.setLong(marker, timestamps.of(row));
         if (retentionSeconds.containsKey(row.table().kind()))
         {
             builder.setInt(marker + 1, secondsLeft.get(row.table().kind()));

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.LedgerLegs;
@@ -9,10 +10,12 @@ import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.InstrumentCreatedDecoder;
 import io.lockstep.sbe.event.InstrumentUpdatedDecoder;
 import io.lockstep.settlement.sink.EventSink;
+import io.lockstep.settlement.sink.Fork;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.UndoRejectedException;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
@@ -32,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.zip.Deflater;
@@ -90,6 +94,8 @@ public final class KafkaSink implements EventSink
     private boolean isTracking;
     private WriterLease lease;
     private byte[] chainIdText;
+    /** Null if the topics begin with event 1. */
+    private byte[] baseText;
     private byte[] eventSeqText;
     private long timestampMs;
     private long endSeenNs;
@@ -167,6 +173,55 @@ public final class KafkaSink implements EventSink
     @Override
     public void wipe(final String topics) throws Exception
     {
+        TopicSeed.delete(configuration.journalDir());
+        deleteTopics(topics);
+    }
+
+    @Override
+    public boolean undoes(final Callable<Boolean> hasFirstEvent) throws Exception
+    {
+        return configuration.isKafkaRealignedAtFork() || !hasFirstEvent.call();
+    }
+
+    /** Kafka cannot truncate a suffix, so the topics begin anew: at the fork, or where they ended before it. */
+    @Override
+    public void undo(final Fork fork, final SettlementEvent next) throws Exception
+    {
+        final TopicSeed earlier = TopicSeed.read(configuration.journalDir());
+        if (null == earlier || earlier.start().eventSeq() > fork.sharedSeq())
+        {
+            final SinkPosition furthest = furthest();
+            if (0 == furthest.eventSeq() || Long.MAX_VALUE != tracker.refilledSeq() || null != halts.first())
+            {
+                throw new UndoRejectedException("a topic is empty, is being refilled, or has lost records");
+            }
+            TopicSeed.of(configuration, furthest.eventSeq() < fork.sharedSeq() ? furthest : fork.shared())
+                .write(configuration.journalDir());
+        }
+        deleteTopics("");
+        LOG.warn("engine.outputs and balance.events begin again after event {}",
+            TopicSeed.read(configuration.journalDir()).start().eventSeq());
+    }
+
+    private void plant(final TopicSeed seed) throws Exception
+    {
+        records.clear();
+        timestampMs = lease.stamp();
+        chainIdText = RecordHeaders.unsignedText(seed.start().chainId());
+        for (final SettlementEvent event : seed.references())
+        {
+            begin(event);
+            if (referenceData.learn(view) && !written.hasReference(event.eventSeq()))
+            {
+                records.add(outputRecord(referenceTopic, referenceKey(), event));
+            }
+        }
+        sends.send(records);
+        awaitAll();
+    }
+
+    private void deleteTopics(final String topics) throws Exception
+    {
         halt = null;
         final List<String> names = topics.isEmpty() ? KafkaTopics.MADE_FROM_EVENTS : List.of(topics.split(" "));
         try (Admin admin = KafkaClients.admin(configuration))
@@ -231,8 +286,18 @@ public final class KafkaSink implements EventSink
         lease.awaitFence(this::onWait);
         final Map<TopicPartition, Long> ends = new EndOffsetResolver(watcher.admin(), tails, lease.clock())
             .await(TopicResumeState.partitions(configuration.kafkaTopic("")), this::onWait);
-        written = new TopicResumeState(configuration, tails, ends, referenceData, tracker);
+        if (ends.get(outputs) > 0)
+        {
+            TopicSeed.delete(configuration.journalDir());
+        }
+        final TopicSeed seed = TopicSeed.read(configuration.journalDir());
+        written = new TopicResumeState(configuration, tails, ends, referenceData, tracker, seed);
+        baseText = written.base().isStart() ? null : RecordHeaders.text(written.base());
         ends.forEach(sends::expect);
+        if (null != seed)
+        {
+            plant(seed);
+        }
         endSeenNs = System.nanoTime();
         held = written.start();
         trackRefill();
@@ -249,18 +314,18 @@ public final class KafkaSink implements EventSink
         held = isUnknown ? SinkPosition.EMPTY : TopicResumeState.lastOutput(tails, tracker, outputs, end);
         if (!isUnknown)
         {
-            keepIfIdle(end);
+            keepIfIdle(end, TopicResumeState.base(tails, tracker, outputs, end));
         }
 
         return held;
     }
 
     /** Under load the topic's last record is young, so the position is not worth an fsync. */
-    private void keepIfIdle(final long endOffset)
+    private void keepIfIdle(final long endOffset, final Checkpoint base)
     {
         if (endOffset == seenEndOffset)
         {
-            tracker.onIdle(held, endOffset);
+            tracker.onIdle(held, endOffset, base);
         }
         seenEndOffset = endOffset;
     }
@@ -338,6 +403,10 @@ public final class KafkaSink implements EventSink
             throw new KafkaException(ex.getMessage(), ex);
         }
         held = SinkPosition.after(batch.get(batch.size() - 1));
+        if (null != baseText && batch.get(0).eventSeq() == written.base().eventSeq() + 1)
+        {
+            TopicSeed.delete(configuration.journalDir());
+        }
         if (batch.get(0).eventSeq() <= written.newest().eventSeq() && held.eventSeq() >= written.newest().eventSeq())
         {
             trackRefill();
@@ -446,7 +515,7 @@ public final class KafkaSink implements EventSink
             }
             if (isAtEnd())
             {
-                keepIfIdle(sends.expected(outputs));
+                keepIfIdle(sends.expected(outputs), written.base());
             }
         }
         requireNoHalt();
@@ -505,6 +574,10 @@ public final class KafkaSink implements EventSink
             .add(RecordHeaders.CHAIN_HASH, RecordHeaders.unsignedText(event.chainHash()))
             .add(RecordHeaders.CHAIN_ID, chainIdText)
             .add(RecordHeaders.POSITION, RecordHeaders.text(event.position()));
+        if (null != baseText && outputs.topic().equals(topic))
+        {
+            record.headers().add(RecordHeaders.STARTS_AFTER, baseText);
+        }
         return record;
     }
 
@@ -551,7 +624,7 @@ public final class KafkaSink implements EventSink
                 }
                 if (isAtEnd())
                 {
-                    tracker.onIdle(held, sends.expected(outputs));
+                    tracker.onIdle(held, sends.expected(outputs), written.base());
                 }
                 lease.release();
             }

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.settlement.sink.ForeignRecordException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -25,6 +26,9 @@ public final class RecordHeaders
 
     /** The operator's reason for skipping the event, in UTF-8. */
     public static final String SKIPPED = "skipped";
+
+    /** In topics that begin at a fork: the number, position and unsigned hash of the event before their first. */
+    public static final String STARTS_AFTER = "startsAfter";
 
     private static final byte[][] SMALL = IntStream.range(0, 128).mapToObj(RecordHeaders::text).toArray(byte[][]::new);
 
@@ -68,6 +72,31 @@ public final class RecordHeaders
         catch (final NumberFormatException ex)
         {
             throw foreign(record, "no number in header " + name);
+        }
+    }
+
+    static byte[] text(final Checkpoint last)
+    {
+        return (last.eventSeq() + " " + last.position() + " " + Long.toUnsignedString(last.chainHash()))
+            .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Returns the event after which a record's engine.outputs begins; {@link Checkpoint#START} for a whole topic. */
+    public static Checkpoint startsAfter(final ConsumerRecord<?, ?> record)
+    {
+        final Header header = record.headers().lastHeader(STARTS_AFTER);
+        if (null == header || null == header.value())
+        {
+            return Checkpoint.START;
+        }
+        final String[] words = new String(header.value(), StandardCharsets.US_ASCII).split(" ");
+        try
+        {
+            return new Checkpoint(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseUnsignedLong(words[2]));
+        }
+        catch (final IllegalArgumentException | IndexOutOfBoundsException ex)
+        {
+            throw foreign(record, "no event in header " + STARTS_AFTER);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.client.event.ReferenceData;
@@ -36,6 +37,8 @@ final class TopicResumeState
     private final TopicTailReader tails;
     private final TopicPartition outputs;
     private final long outputsEnd;
+    /** The event after which engine.outputs and balance.events begin. */
+    private final Checkpoint base;
     private final SinkPosition newest;
     private final long lastReferenceSeq;
     private final long[] lastLeg = new long[KafkaTopics.BALANCE_PARTITIONS];
@@ -50,18 +53,21 @@ final class TopicResumeState
      * @param ends the settled end offsets of all {@link #partitions}.
      * @param referenceData reloaded from reference.data.
      * @param tracker knows how far an unfinished refill has come, and the position if its record has expired.
+     * @param seed null unless engine.outputs is empty, and is to begin at a fork.
      */
     TopicResumeState(
         final SettlementConfiguration configuration, final TopicTailReader tails, final Map<TopicPartition, Long> ends,
-        final ReferenceData referenceData, final TopicTracker tracker) throws Exception
+        final ReferenceData referenceData, final TopicTracker tracker,
+        final TopicSeed seed) throws Exception
     {
         this.configuration = configuration;
         this.tails = tails;
         outputs = new TopicPartition(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), 0);
         final TopicPartition reference = new TopicPartition(configuration.kafkaTopic(KafkaTopics.REFERENCE_DATA), 0);
         outputsEnd = ends.get(outputs);
-        newest = lastOutput(tails, tracker, outputs, outputsEnd);
-        if (outputsEnd < newest.eventSeq())
+        newest = null == seed ? lastOutput(tails, tracker, outputs, outputsEnd) : seed.start();
+        base = null == seed ? base(tails, tracker, outputs, outputsEnd) : seed.start().checkpoint();
+        if (base.eventSeq() + outputsEnd < newest.eventSeq())
         {
             throw new SinkHaltedException(outputs.topic() + " ends with event " + newest.eventSeq() +
                 ", but only " + outputsEnd + " records were ever written to it: it lacks the first events; " +
@@ -79,7 +85,7 @@ final class TopicResumeState
             lastLeg[partition] = lastLeg(balances, ends.get(balances));
         }
         final boolean hadReference = ends.get(reference) > 0;
-        final long complete = hadReference && hadLegs ? Math.min(tracker.refilledSeq(), completeUntil()) : 0;
+        final long complete = null == seed ? completeSeq(hadReference, hadLegs, tracker) : base.eventSeq();
         firstReferenceSeq = 0 == complete ? firstEventSeq(reference, ends) : 0;
         for (int partition = 0; 0 == complete && partition < lastLeg.length; partition++)
         {
@@ -89,12 +95,49 @@ final class TopicResumeState
         // With new topics, the first batch's legs may be stored while engine.outputs is still empty. So use the chain
         // id that was read from the legs, too.
         start = complete == newest.eventSeq() ? new SinkPosition(chainId, newest.checkpoint()) :
-            tails.positionAfter(outputs, outputsEnd, newest, complete);
+            positionAfter(complete);
         if (start.eventSeq() < newest.eventSeq())
         {
             LOG.warn("a topic is behind engine.outputs; rewriting its missing records after event {}",
                 start.eventSeq());
         }
+    }
+
+    /** Only reference.data has events from before the base. */
+    private long completeSeq(final boolean hadReference, final boolean hadLegs, final TopicTracker tracker)
+        throws Exception
+    {
+        if (!hadReference || tracker.refilledSeq() < base.eventSeq())
+        {
+            return 0;
+        }
+
+        return Math.max(base.eventSeq(), hadLegs ? Math.min(tracker.refilledSeq(), completeUntil()) : 0);
+    }
+
+    private SinkPosition positionAfter(final long eventSeq) throws Exception
+    {
+        return 0 != eventSeq && base.eventSeq() == eventSeq ?
+            new SinkPosition(chainId, base) : tails.positionAfter(outputs, outputsEnd, newest, eventSeq);
+    }
+
+    /** Returns the event after which engine.outputs begins. Call it only if {@link #lastOutput} succeeds. */
+    static Checkpoint base(
+        final TopicTailReader tails, final TopicTracker tracker, final TopicPartition outputs, final long end)
+        throws Exception
+    {
+        final ConsumerRecord<byte[], byte[]> last = tails.last(outputs, end);
+        if (null == last)
+        {
+            return 0 == end ? Checkpoint.START : tracker.keptBase();
+        }
+
+        return RecordHeaders.startsAfter(last);
+    }
+
+    Checkpoint base()
+    {
+        return base;
     }
 
     /** Returns the position after the last event that engine.outputs has or had. */
@@ -207,6 +250,10 @@ final class TopicResumeState
 
     boolean hasLeg(final int partition, final long eventSeq, final int leg)
     {
+        if (eventSeq <= base.eventSeq())
+        {
+            return true;
+        }
         requireNotBefore(firstLegSeq[partition], eventSeq, KafkaTopics.BALANCE_EVENTS);
         return legKey(eventSeq, leg) <= lastLeg[partition];
     }

@@ -52,7 +52,7 @@ final class TopicTracker
     /** The configured retention of engine.outputs, under which its samples were taken. */
     private static final String RETENTION = ".retention";
     private static final String UNLIMITED = "-1 -1";
-    /** An end offset of engine.outputs, and the position in the record before it. */
+    /** An end offset of engine.outputs, the position in the record before it, and where the topic began. */
     private static final String LAST = ".last";
 
     private final SettlementConfiguration configuration;
@@ -146,13 +146,14 @@ final class TopicTracker
     }
 
     /** Keeps the sink's position for the time when the last record of engine.outputs has expired. */
-    void onIdle(final SinkPosition position, final long endOffset)
+    void onIdle(final SinkPosition position, final long endOffset, final Checkpoint base)
     {
         if (configuration.kafkaRetentionOutputsMs() >= 0)
         {
             final Checkpoint last = position.checkpoint();
             values.put(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS) + LAST,
-                text(List.of(endOffset, position.chainId(), last.eventSeq(), last.position(), last.chainHash())));
+                text(List.of(endOffset, position.chainId(), last.eventSeq(), last.position(), last.chainHash(),
+                base.eventSeq(), base.position(), base.chainHash())));
             save();
         }
     }
@@ -164,6 +165,14 @@ final class TopicTracker
             numbers(values.getOrDefault(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS) + LAST, "-1"));
 
         return endOffset == last[0] ? new SinkPosition(last[1], new Checkpoint(last[2], last[3], last[4])) : null;
+    }
+
+    /** Returns the event after which the topic of the kept position began. */
+    Checkpoint keptBase()
+    {
+        final long[] last = numbers(values.get(configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS) + LAST));
+
+        return new Checkpoint(last[5], last[6], last[7]);
     }
 
     private static long[] numbers(final String text)

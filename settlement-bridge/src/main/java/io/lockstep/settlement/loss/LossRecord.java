@@ -76,6 +76,19 @@ final class LossRecord implements EventStore
         return number("shared.seq");
     }
 
+    /** The position after that event, or null in a record of an earlier release. */
+    SinkPosition shared()
+    {
+        return !properties.containsKey("shared.position") ? null : new SinkPosition(
+            number("chain.id"), new Checkpoint(sharedSeq(), number("shared.position"), number("shared.hash")));
+    }
+
+    /** The highest order id up to that event. Only a record with {@link #shared} has it. */
+    long highestSharedOrderId()
+    {
+        return number("shared.order.id");
+    }
+
     /** The chain hash of the first lost event, which identifies the lost history; 0 if no source had that event. */
     long branchHash()
     {

@@ -404,13 +404,14 @@ public final class LossTool
         Files.createDirectories(configuration.journalDir());
         for (final String sink : List.of("kafka", "cql"))
         {
-            new SinkCommands(configuration.journalDir(), sink).issue(SinkCommands.Command.REBUILD, "");
+            new SinkCommands(configuration.journalDir(), sink).issue(SinkCommands.Command.REBUILD, SinkCommands.UNDO);
         }
         for (final Path mark : marks)
         {
             Files.createFile(mark);
         }
         out.println("The bridge rebuilds Kafka's topics and the CQL store as soon as it runs.");
+        out.println("Where it can, it undoes only the lost events. Its log says which way each store takes.");
         return 0;
     }
 }

@@ -218,6 +218,8 @@ final class RecordWriter implements AutoCloseable
             "chain.id=" + Long.toUnsignedString(restored.chainId()),
             "shared.seq=" + sharedSeq,
             "shared.hash=" + Long.toUnsignedString(restored.chainHash(sharedSeq)),
+            "shared.position=" + restored.position(sharedSeq),
+            "shared.order.id=" + restored.highestOrderId(sharedSeq),
             "branch.hash=" + Long.toUnsignedString(branchHash),
             "restored.seq=" + restored.lastSeq(),
             "restored.position=" + restored.lastPosition(),

@@ -62,7 +62,8 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private static final int TIME_NS = 1;
     private static final int HIGHEST_ORDER_ID = 2;
     private static final int MOVEMENT = 3;
-    private static final int FIELDS = 4;
+    private static final int POSITION = 4;
+    private static final int FIELDS = 5;
     private static final Runnable NOTHING = () -> {};
 
     private final Path directory;
@@ -110,7 +111,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     /**
      * Reads the history from the newest snapshot that is not after an event.
      *
-     * @param directory takes the temporary file, which has 32 bytes for each event that is read.
+     * @param directory takes the temporary file, which has 40 bytes for each event that is read.
      * @throws LossException if the events cannot be read.
      */
     static RestoredHistory read(final Path directory, final Source source, final long fromSeq)
@@ -206,6 +207,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
             out.writeLong(timeNs);
             out.writeLong(highestOrderId);
             out.writeLong(movement);
+            out.writeLong(lastPosition);
         }
         catch (final IOException ex)
         {
@@ -402,6 +404,12 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     long timeNs(final long eventSeq)
     {
         return read(eventSeq, TIME_NS);
+    }
+
+    /** The stream's position after an event. */
+    long position(final long eventSeq)
+    {
+        return read(eventSeq, POSITION);
     }
 
     /** The highest order id up to an event. */

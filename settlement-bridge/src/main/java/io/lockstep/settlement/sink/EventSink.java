@@ -3,6 +3,7 @@ package io.lockstep.settlement.sink;
 import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /**
  * Writes events, in order, to a store that also records the sink's position. Called by one thread.
@@ -144,6 +145,24 @@ public interface EventSink extends AutoCloseable
      * @param what the topics to delete, or empty for everything.
      */
     void wipe(String what) throws Exception;
+
+    /** Returns whether {@link #undo} should be tried after a restore, in place of a rebuild from event 1. */
+    default boolean undoes(final Callable<Boolean> hasFirstEvent) throws Exception
+    {
+        return false;
+    }
+
+    /**
+     * Removes a lost history from the store, so that the sink continues with the cluster's. It is idempotent. The sink
+     * is closed before and after the call.
+     *
+     * @param next the cluster's first event after the fork.
+     * @throws UndoRejectedException if the store must be rebuilt instead.
+     */
+    default void undo(final Fork fork, final SettlementEvent next) throws Exception
+    {
+        throw new UndoRejectedException("this store has no undo");
+    }
 
     /** Forgets the causes of a halt that the sink keeps until an operator resumes it. */
     default void resume()

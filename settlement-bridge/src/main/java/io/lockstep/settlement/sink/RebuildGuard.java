@@ -56,7 +56,8 @@ final class RebuildGuard
     {
         try
         {
-            requireFirstEvent();
+            eventAfter(SinkPosition.EMPTY);
+
             return unrecordedLoss(furthest.call(), isWhole);
         }
         catch (final TailHaltedException ex)
@@ -65,20 +66,40 @@ final class RebuildGuard
         }
     }
 
-    private void requireFirstEvent() throws Exception
+    boolean hasFirstEvent() throws Exception
+    {
+        try
+        {
+            return null != eventAfter(SinkPosition.EMPTY);
+        }
+        catch (final TailHaltedException ex)
+        {
+            return false;
+        }
+    }
+
+    /**
+     * @throws TailHaltedException if the nodes cannot continue from the position.
+     * @throws IllegalStateException if no node answers.
+     */
+    SettlementEvent eventAfter(final SinkPosition position) throws Exception
     {
         final long startNs = clock.nanoTime();
-        try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
+        try (ArchiveEventReader reader = new ArchiveEventReader(recording, position))
         {
-            while (null == all.next())
+            SettlementEvent event;
+            while (null == (event = reader.next()))
             {
                 if (clock.nanoTime() - startNs > TIMEOUT_NS)
                 {
-                    all.requireNoRefusal();
-                    throw new IllegalStateException("rebuild postponed: no node has delivered event 1");
+                    reader.requireNoRefusal();
+                    throw new IllegalStateException(
+                        "rebuild postponed: no node has delivered event " + (position.eventSeq() + 1));
                 }
                 TimeUnit.NANOSECONDS.sleep(IDLE_NS);
             }
+
+            return event;
         }
     }
 

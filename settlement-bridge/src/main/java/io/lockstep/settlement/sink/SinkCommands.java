@@ -45,6 +45,9 @@ public final class SinkCommands
         }
     }
 
+    /** The argument of a rebuild that need only undo what follows the newest recorded fork. */
+    public static final String UNDO = "undo";
+
     private static final Logger LOG = LoggerFactory.getLogger(SinkCommands.class);
 
     private final Path directory;

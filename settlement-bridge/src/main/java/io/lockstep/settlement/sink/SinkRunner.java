@@ -14,7 +14,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -46,8 +45,6 @@ public final class SinkRunner extends StoppableLoop
     /** How long the journal may lag the store, as during a journal rebuild, before the status reports it. */
     private static final long AHEAD_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int MAX_BATCH_BYTES = 1 << 20;
-    /** A rebuild that names this many topics wipes all that are made from events. */
-    private static final int REBUILT_TOPICS = 3;
 
     private final EventSink sink;
     private final SinkStatus status;
@@ -69,6 +66,7 @@ public final class SinkRunner extends StoppableLoop
     /** The store's last event while it lies beyond {@link #position} and is not yet known to be the cluster's too. */
     private SinkPosition unproven;
     private Predicate<SinkPosition> isRecorded = (any) -> false;
+    private Supplier<Fork> forks = () -> null;
     private EventJournal.Reader reader;
     private ArchiveEventReader recorded;
     /** The event that cut the last batch short, because its type is unknown or it is to be skipped. */
@@ -128,6 +126,14 @@ public final class SinkRunner extends StoppableLoop
     public SinkRunner recordedLosses(final Predicate<SinkPosition> test)
     {
         isRecorded = test;
+        return this;
+    }
+
+    /** Tells the runner, before it starts, where to get the newest recorded fork, which may be null. */
+    public SinkRunner recordedForks(final Supplier<Fork> newest)
+    {
+        forks = newest;
+
         return this;
     }
 
@@ -250,9 +256,8 @@ public final class SinkRunner extends StoppableLoop
         if (null != rebuild)
         {
             restart("is wiped and rebuilt: " + rebuild);
-            guardRebuild(rebuild);
-            sink.wipe(rebuild);
-            commands.done(SinkCommands.Command.REBUILD);
+            new StoreRebuilder(sink, status, new EventFeed(journal, recording, journalDamaged), commands, isRecorded)
+                .run(rebuild, forks);
         }
         else if (Stage.HALTED == stage && null != commands.read(SinkCommands.Command.SKIP) ||
             sink.isReopenRequested() ||
@@ -276,20 +281,6 @@ public final class SinkRunner extends StoppableLoop
             commands.done(SinkCommands.Command.SKIP);
             skipCommand = null;
         }
-    }
-
-    /** Drops a rebuild that the guard rejects. Left pending, it would wipe the store unasked once the cause is gone. */
-    private void guardRebuild(final String topics) throws Exception
-    {
-        final RebuildGuard guard = new RebuildGuard(recording, journal, journalDamaged, isRecorded, System::nanoTime);
-        final String objection = guard.objection(sink::furthest, topics.isEmpty() ||
-            Arrays.stream(topics.split(" ")).distinct().count() >= REBUILT_TOPICS);
-        if (null != objection)
-        {
-            commands.done(SinkCommands.Command.REBUILD);
-            throw new SinkHaltedException("rebuild rejected, and the store is unchanged: " + objection);
-        }
-        guard.discardLostJournal();
     }
 
     private void restart(final String why)

@@ -39,6 +39,7 @@ final class BalanceTopicCheck
     private final EventModel model;
     private final ExpectedLegs legs;
     private long newestSeq;
+    private long baseSeq;
 
     private static final class Partition
     {
@@ -60,6 +61,12 @@ final class BalanceTopicCheck
     private Partition partition(final int number)
     {
         return partitions.computeIfAbsent(number, (any) -> new Partition());
+    }
+
+    /** After a restore the topic may begin at the fork. */
+    void beginAfter(final long eventSeq)
+    {
+        baseSeq = eventSeq;
     }
 
     void onPartition(final int number, final long beginOffset, final boolean isResumed)
@@ -160,7 +167,7 @@ final class BalanceTopicCheck
             scopes.add("partition " + number + retained(partition));
         }
         check.note(partitions.values().stream().allMatch((partition) -> 0 == partition.deleted) ?
-            "from event 1 on" : "older ones deleted by Kafka: " + String.join(", ", scopes));
+            "from event " + (baseSeq + 1) + " on" : "older ones deleted by Kafka: " + String.join(", ", scopes));
         return check;
     }
 
@@ -186,7 +193,11 @@ final class BalanceTopicCheck
         for (int i = partition.seen.nextClearBit(0); i < ids.size(); i = partition.seen.nextClearBit(i + 1))
         {
             final long id = ids.getLong(i);
-            if (partition.deleted > 0 && id < partition.firstId)
+            if (ExpectedLegs.eventSeq(id) <= baseSeq)
+            {
+                check.tally("before the topic's start at a fork", 1);
+            }
+            else if (partition.deleted > 0 && id < partition.firstId)
             {
                 deletedLegs[number]++;
             }

@@ -5,6 +5,7 @@ import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.GroupPhase;
+import io.lockstep.settlement.cql.WriteTimestamps;
 import io.lockstep.settlement.sink.TableGroup;
 
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -65,7 +67,11 @@ final class ControlTablesCheck
             case "schema_version" ->
             {
                 scope.onAddedColumn(row.id);
-                row.expect("version", CqlSchema.VERSION);
+                Optional.ofNullable(WriteTimestamps.Stamp.parse(row.id))
+                    .ifPresent((stamp) -> scope.onFork(stamp.sharedSeq()));
+                final boolean isUndone =
+                    CqlSink.MAIN.equals(row.id) && CqlSchema.UNDONE_VERSION == fields.number("version");
+                row.expect("version", isUndone ? CqlSchema.UNDONE_VERSION : CqlSchema.VERSION);
             }
             case "settlement_writer" ->
             {

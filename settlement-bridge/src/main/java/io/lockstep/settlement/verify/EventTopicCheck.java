@@ -1,5 +1,6 @@
 package io.lockstep.settlement.verify;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -34,6 +35,7 @@ final class EventTopicCheck
     private final Map<String, Long> latestSeqs = new HashMap<>();
     /** Retention has deleted the events up to this one. */
     private long deletedSeq;
+    private long baseSeq;
     private long previousSeq;
     private long newestSeq;
 
@@ -46,12 +48,18 @@ final class EventTopicCheck
         check.tally(Check.REPEATS, 0);
     }
 
+    /** After a restore the topic may begin at the fork. */
+    void beginAfter(final long eventSeq)
+    {
+        baseSeq = eventSeq;
+    }
+
     /** Offsets in engine.outputs count the events, so a lost event cannot be mistaken for an expired one. */
     void onPartition(final int partition, final long beginOffset, final boolean isResumed)
     {
         if (0 == partition && !isResumed)
         {
-            deletedSeq = beginOffset;
+            deletedSeq = baseSeq + beginOffset;
         }
     }
 
@@ -139,6 +147,14 @@ final class EventTopicCheck
             check.tally("skipped by an operator", 1);
             headers.put(RecordHeaders.SKIPPED, TopicRecord.text(skipped.value()));
         }
+        if (0 != baseSeq)
+        {
+            final Checkpoint stated = RecordHeaders.startsAfter(stored);
+            final boolean isKnown = stream.isInRange(baseSeq);
+            headers.put(RecordHeaders.STARTS_AFTER, (eventSeq - stored.offset() - 1) + " " +
+                (isKnown ? stream.position(baseSeq) : stated.position()) + " " +
+                Long.toUnsignedString(isKnown ? stream.hash(baseSeq) : stated.chainHash()));
+        }
         record.expectHeaders(headers);
     }
 
@@ -159,7 +175,11 @@ final class EventTopicCheck
             for (int i = seen.nextClearBit(0); stream.isInRange(stream.firstSeq() + i); i = seen.nextClearBit(i + 1))
             {
                 final long eventSeq = stream.firstSeq() + i;
-                if (eventSeq <= deletedSeq)
+                if (eventSeq <= baseSeq)
+                {
+                    check.tally("before the topic's start at a fork", 1);
+                }
+                else if (eventSeq <= deletedSeq)
                 {
                     check.tally("deleted by Kafka", 1);
                 }

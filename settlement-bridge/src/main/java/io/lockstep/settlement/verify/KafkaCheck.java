@@ -1,6 +1,7 @@
 package io.lockstep.settlement.verify;
 
 import io.lockstep.settlement.kafka.KafkaTopics;
+import io.lockstep.settlement.kafka.RecordHeaders;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 import java.util.ArrayList;
@@ -74,6 +75,20 @@ public final class KafkaCheck
         }
     }
 
+    /** Returns the event after which engine.outputs and balance.events begin, or 0. */
+    static long baseSeq(final RecordSource source)
+    {
+        final long[] baseSeq = {0};
+        source.scan(KafkaTopics.ENGINE_OUTPUTS, source.beginOffsets(KafkaTopics.ENGINE_OUTPUTS), (record) ->
+        {
+            baseSeq[0] = RecordHeaders.startsAfter(record).eventSeq();
+
+            return false;
+        });
+
+        return baseSeq[0];
+    }
+
     /**
      * @param stream the reference copy of the events.
      * @param model built from that stream.
@@ -98,6 +113,9 @@ public final class KafkaCheck
     {
         if (exists(source, KafkaTopics.ENGINE_OUTPUTS))
         {
+            final long baseSeq = baseSeq(source);
+            outputs.beginAfter(baseSeq);
+            balances.beginAfter(baseSeq);
             readEvents(source, KafkaTopics.ENGINE_OUTPUTS, outputs::onPartition, outputs::onRecord);
         }
         if (exists(source, KafkaTopics.REFERENCE_DATA))

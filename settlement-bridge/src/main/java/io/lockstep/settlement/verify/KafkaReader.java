@@ -86,7 +86,8 @@ public final class KafkaReader implements KafkaCheck.RecordSource, AutoCloseable
     {
         // Offsets in engine.outputs have no gaps, and the other topics are written before it.
         retrier.await(() ->
-            highWatermarks(KafkaTopics.ENGINE_OUTPUTS).values().stream().anyMatch((end) -> end >= eventSeq));
+            highWatermarks(KafkaTopics.ENGINE_OUTPUTS).values().stream()
+            .anyMatch((end) -> end >= eventSeq || end + KafkaCheck.baseSeq(this) >= eventSeq));
     }
 
     public void read(final KafkaCheck check)

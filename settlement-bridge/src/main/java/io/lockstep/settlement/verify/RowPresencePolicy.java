@@ -29,12 +29,15 @@ final class RowPresencePolicy
         Set.of(Table.AUDIT_EVENTS.cqlName(), Table.REJECTED_COMMANDS.cqlName());
     private static final Set<String> ORDER_TABLES =
         Set.of(Table.MARKET_TRADES.cqlName(), Table.ORDER_HISTORY.cqlName());
+    private static final Set<Table> RESTORED_AT_FORK =
+        Set.of(Table.BALANCES, Table.ACCOUNTS, Table.INSTRUMENTS, Table.FEES, Table.ACCOUNT_STATISTICS);
     private static final Coverage COMPLETE = new Coverage(1, Long.MIN_VALUE);
     private static final Coverage UNKNOWN = new Coverage(Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final Map<RecordKind, Long> retentionMs = new EnumMap<>(RecordKind.class);
     private final Map<String, Coverage> coverages = new HashMap<>();
     private final Set<String> addedColumns = new HashSet<>();
+    private final Set<Long> forkSeqs = new HashSet<>();
     private final Set<TableGroup> omittedGroups = EnumSet.noneOf(TableGroup.class);
     private final LongSupplier clockMs;
     private boolean isFilling;
@@ -100,6 +103,17 @@ final class RowPresencePolicy
     void onAddedColumn(final String name)
     {
         addedColumns.add(name);
+    }
+
+    void onFork(final long sharedSeq)
+    {
+        forkSeqs.add(sharedSeq);
+    }
+
+    /** An undo restores these rows' values, but gives them the number and time of its fork. */
+    boolean isRestored(final ExpectedRow row, final long storedSeq)
+    {
+        return RESTORED_AT_FORK.contains(row.table()) && forkSeqs.contains(storedSeq) && row.lastSeq() < storedSeq;
     }
 
     boolean expires(final Table table)

@@ -134,7 +134,7 @@ final class TableCheck
         }
         else if (scope.isComparable(expected))
         {
-            compare(cells, expected);
+            compare(cells, expected, scope.isRestored(expected, rowSeq));
         }
         else
         {
@@ -142,14 +142,15 @@ final class TableCheck
         }
     }
 
-    private void compare(final Object[] cells, final ExpectedRow expected)
+    private void compare(final Object[] cells, final ExpectedRow expected, final boolean isRestored)
     {
         check.countItem();
         for (int i = 0; i < cells.length; i++)
         {
             final String column = table.columns().get(i);
             final Object wanted = expected.cells()[i];
-            if (!Objects.equals(cells[i], wanted) && !(null == cells[i] ?
+            final boolean isOfFork = isRestored && ("event_seq".equals(column) || "updated_at".equals(column));
+            if (!isOfFork && !Objects.equals(cells[i], wanted) && !(null == cells[i] ?
                 scope.mayLack(expected, column) : null == wanted && isReleasedNull(column, cells[i])))
             {
                 check.compare(() -> name(cells), column, cells[i], wanted);

@@ -14,9 +14,30 @@ final class RowsInMemory implements RowReader
 {
     private final Map<RowKey, Row> rows = new HashMap<>();
     private final Map<RowKey, long[]> timestamps = new HashMap<>();
+    private final Map<RowKey, Long> tombstones = new HashMap<>();
+
+    /** A tombstone also wins a tie. */
+    void delete(final RowKey key, final long timestampMicros)
+    {
+        tombstones.merge(key, timestampMicros, Math::max);
+        if (rows.containsKey(key) && Arrays.stream(timestamps.get(key)).allMatch((it) -> it <= timestampMicros))
+        {
+            rows.remove(key);
+            timestamps.remove(key);
+        }
+    }
+
+    Map<RowKey, Row> rows()
+    {
+        return rows;
+    }
 
     void write(final Row row)
     {
+        if (row.timestampMicros() <= tombstones.getOrDefault(row.key(), Long.MIN_VALUE))
+        {
+            return;
+        }
         final Object[] cells = rows.computeIfAbsent(row.key(), (key) -> Row.of(row.table(), 0)).values();
         final long[] itsTimestamps = timestamps.computeIfAbsent(row.key(), (key) -> new long[cells.length]);
         for (int i = 0; i < cells.length; i++)

@@ -1,6 +1,10 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.client.event.EventView;
+import io.lockstep.client.event.LedgerLegs;
+import io.lockstep.client.event.ReferenceData;
 import io.lockstep.settlement.EventStreamFixture;
+import io.lockstep.settlement.ForkedHistory;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -11,6 +15,7 @@ import io.lockstep.settlement.source.SettlementEvent;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -21,10 +26,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -109,6 +117,59 @@ class TopicRetentionTest
             assertTrue(assertThrows(SinkHaltedException.class, () -> write(forEver, 500, 600)).getMessage()
                 .contains("which had not expired"));
         }
+    }
+
+    @Test
+    void shouldBeginAtTheForkWithAllReferenceDataThroughRestarts() throws Exception
+    {
+        final ForkedHistory history = ForkedHistory.random(2, 500, 300);
+        final List<SettlementEvent> kept = history.kept();
+        final int sharedSeq = history.sharedSeq();
+        final SettlementConfiguration configuration = configuration("-1", "-1");
+        try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
+        {
+            assertFalse(sink.undoes(() -> true));
+            assertTrue(sink.undoes(() -> false));
+            sink.open();
+            sink.write(history.lost());
+        }
+        try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
+        {
+            sink.undo(history.fork(), history.next());
+            sink.undo(history.fork(), history.next());
+            assertEquals(history.fork().shared(), sink.open());
+        }
+        int afterSeq = sharedSeq;
+        for (final int lastSeq : new int[]{sharedSeq + 1, kept.size()})
+        {
+            try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
+            {
+                final int resumedSeq = (int)sink.open().eventSeq();
+                assertTrue(resumedSeq >= sharedSeq && resumedSeq <= afterSeq, "resumed after " + resumedSeq);
+                sink.write(kept.subList(resumedSeq, lastSeq));
+                afterSeq = lastSeq;
+            }
+        }
+
+        final EventView view = new EventView();
+        final List<Long> legSeqs = new ArrayList<>();
+        kept.stream().skip(sharedSeq).forEach(
+            (event) -> LedgerLegs.forEach(view.wrap(event.buffer(), 0), (leg) -> legSeqs.add(leg.eventSeq())));
+        assertEquals(legSeqs, read(configuration, KafkaTopics.BALANCE_EVENTS).stream()
+            .map((record) -> RecordHeaders.get(record, RecordHeaders.EVENT_SEQ)).sorted().toList());
+        assertArrayEquals(kept.stream().skip(sharedSeq).map(SettlementEvent::bytes).toArray(),
+            read(configuration, KafkaTopics.ENGINE_OUTPUTS).stream().map(ConsumerRecord::value).toArray());
+        assertArrayEquals(kept.stream().filter((event) -> new ReferenceData().learn(view.wrap(event.buffer(), 0)))
+            .map(SettlementEvent::bytes).toArray(),
+            read(configuration, KafkaTopics.REFERENCE_DATA).stream().map(ConsumerRecord::value).toArray());
+        assertEquals(history.fork().shared().checkpoint(),
+            RecordHeaders.startsAfter(read(configuration, KafkaTopics.ENGINE_OUTPUTS).get(5)));
+    }
+
+    private static List<ConsumerRecord<byte[], byte[]>> read(
+        final SettlementConfiguration configuration, final String topic)
+    {
+        return TopicAssertions.read(kafka.bootstrap(), configuration.kafkaTopic(topic));
     }
 
     @Test

@@ -38,6 +38,12 @@ public final class CompactBuilder
         return lastSeq;
     }
 
+    /** The first event of the open window. There must be one. */
+    public long windowSeq()
+    {
+        return window.firstSeq();
+    }
+
     /**
      * Forgets all events, and continues after a stored one.
      *

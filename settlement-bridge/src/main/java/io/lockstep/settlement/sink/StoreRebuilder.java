@@ -1,0 +1,127 @@
+package io.lockstep.settlement.sink;
+
+import io.lockstep.client.TailHaltedException;
+import io.lockstep.settlement.source.SettlementEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Arrays;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Carries out a sink's rebuild command: an undo of the lost history where that is possible, or else a wipe. */
+final class StoreRebuilder
+{
+    private static final Logger LOG = LoggerFactory.getLogger(StoreRebuilder.class);
+    /** A rebuild that names this many topics wipes all that are made from events. */
+    private static final int REBUILT_TOPICS = 3;
+
+    private final EventSink sink;
+    private final SinkStatus status;
+    private final EventFeed feed;
+    private final SinkCommands commands;
+    private final RebuildGuard guard;
+
+    StoreRebuilder(
+        final EventSink sink,
+        final SinkStatus status,
+        final EventFeed feed,
+        final SinkCommands commands,
+        final Predicate<SinkPosition> isRecorded)
+    {
+        this.sink = sink;
+        this.status = status;
+        this.feed = feed;
+        this.commands = commands;
+        guard = new RebuildGuard(feed.recording(), feed.journal(), feed.journalDamaged(), isRecorded, System::nanoTime);
+    }
+
+    /** The command stays pending until it is done, so a restart repeats it. */
+    void run(final String argument, final Supplier<Fork> forks) throws Exception
+    {
+        if (!SinkCommands.UNDO.equals(argument))
+        {
+            wipe(argument, "");
+        }
+        else if (!sink.undoes(guard::hasFirstEvent))
+        {
+            wipe("", "");
+        }
+        else
+        {
+            try
+            {
+                undo(forks.get());
+            }
+            catch (final UndoRejectedException ex)
+            {
+                LOG.warn("sink {} cannot undo the lost events, and is rebuilt instead: {}", sink.name(),
+                    ex.getMessage());
+                wipe("", "; an undo is not possible either: " + ex.getMessage());
+            }
+        }
+        commands.done(SinkCommands.Command.REBUILD);
+    }
+
+    /** Drops a rebuild that the guard rejects. Left pending, it would wipe the store unasked once the cause is gone. */
+    private void wipe(final String topics, final String note) throws Exception
+    {
+        final String objection = guard.objection(sink::furthest,
+            topics.isEmpty() || Arrays.stream(topics.split(" ")).distinct().count() >= REBUILT_TOPICS);
+        if (null != objection)
+        {
+            commands.done(SinkCommands.Command.REBUILD);
+            throw new SinkHaltedException("rebuild rejected, and the store is unchanged: " + objection + note);
+        }
+        guard.discardLostJournal();
+        sink.wipe(topics);
+    }
+
+    private void undo(final Fork fork) throws Exception
+    {
+        if (null == fork)
+        {
+            throw new UndoRejectedException("no record has the position of the fork");
+        }
+        final SinkPosition furthest = sink.furthest();
+        final boolean isBeyond = furthest.eventSeq() > fork.sharedSeq();
+        if (0 != furthest.eventSeq() && !(isBeyond && fork.isLost().test(furthest)))
+        {
+            if (!(isBeyond && feed.holds(furthest)))
+            {
+                requireNext(furthest);
+            }
+            if (isBeyond)
+            {
+                LOG.info("sink {} has nothing to undo: its event {} is the cluster's", sink.name(),
+                    furthest.eventSeq());
+                return;
+            }
+        }
+        final SettlementEvent next = requireNext(fork.shared());
+
+        // Without a position the tail would fill the journal from event 1, and new events would wait for that.
+        status.position(fork.shared());
+        status.retrying("undoing the events after " + fork.sharedSeq());
+        guard.discardLostJournal();
+        if (feed.journal().lastEventSeq() < fork.sharedSeq())
+        {
+            feed.journalDamaged().accept("it begins anew at the fork");
+        }
+        sink.undo(fork, next);
+        LOG.warn("sink {} has undone the events after {}", sink.name(), fork.sharedSeq());
+    }
+
+    private SettlementEvent requireNext(final SinkPosition position) throws Exception
+    {
+        try
+        {
+            return guard.eventAfter(position);
+        }
+        catch (final TailHaltedException ex)
+        {
+            throw new UndoRejectedException(
+                "the nodes do not continue event " + position.eventSeq() + ": " + ex.getMessage());
+        }
+    }
+}
