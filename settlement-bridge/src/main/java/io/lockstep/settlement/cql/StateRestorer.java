@@ -125,7 +125,8 @@ final class StateRestorer
         if (FeeRecordDecoder.TEMPLATE_ID == templateId)
         {
             final FeeRecordDecoder it = new FeeRecordDecoder().wrapAndApplyHeader(buffer, offset, header);
-            final Row row = rows.remove(RowKey.of(Table.FEES, it.feeGroupId(), it.instrumentId()));
+            final boolean isEverywhere = FeeRecordDecoder.instrumentIdNullValue() == it.instrumentId();
+            final Row row = rows.remove(RowKey.of(Table.FEES, it.feeGroupId(), isEverywhere ? 0 : it.instrumentId()));
 
             return null == row ? null :
                 row.set("maker_fee_ppm", it.makerFeePpm()).set("taker_fee_ppm", it.takerFeePpm());

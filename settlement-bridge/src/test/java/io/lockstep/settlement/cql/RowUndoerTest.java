@@ -7,6 +7,7 @@ import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.sink.UndoRejectedException;
 import io.lockstep.settlement.source.SettlementEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Instant;
@@ -186,6 +187,8 @@ class RowUndoerTest
     }
 
     @Test
+    @Tag("system")
+    @Tag("slow")
     void shouldTouchAFewRowsForEachLostEventAtAnyAge()
     {
         for (final int units : new int[]{1, 10})
