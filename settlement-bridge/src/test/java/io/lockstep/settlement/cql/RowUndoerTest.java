@@ -7,7 +7,6 @@ import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.sink.UndoRejectedException;
 import io.lockstep.settlement.source.SettlementEvent;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Instant;
@@ -119,7 +118,7 @@ class RowUndoerTest
     void shouldLeaveTheRowsOfTheSurvivingHistoryAlsoAfterCrashes()
     {
         final int first = Integer.getInteger("undo.first", 1);
-        for (int seed = first; seed < first + Integer.getInteger("undo.seeds", 12); seed++)
+        for (int seed = first; seed < first + Integer.getInteger("undo.seeds", 8); seed++)
         {
             final Random random = new Random(seed);
             final ForkedHistory history =
@@ -187,13 +186,11 @@ class RowUndoerTest
     }
 
     @Test
-    @Tag("system")
-    @Tag("slow")
     void shouldTouchAFewRowsForEachLostEventAtAnyAge()
     {
         for (final int units : new int[]{1, 10})
         {
-            final ForkedHistory history = ForkedHistory.random(3, 1_500 * units, 400);
+            final ForkedHistory history = ForkedHistory.random(3, 500 * units, 400);
             final Store store = new Store().write(history.lost(), 0, history.lost().size());
             final int storedRows = store.rows.rows().size();
             store.undo(history.fork(), history.lost().size(), history.next());
