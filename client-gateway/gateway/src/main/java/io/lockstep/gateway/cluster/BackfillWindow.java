@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 record BackfillWindow(long reportRetentionNs, Locator locator)
 {
     private static final long MARGIN_NS = TimeUnit.HOURS.toNanos(1);
-    /** A market's first trade in the window only supplies its previous price, so its statistics lack that trade. */
+    /** The margin supplies each market's price before its last 24 hours. */
     static final long LENGTH_NS = TimeUnit.DAYS.toNanos(1) + MARGIN_NS;
 
     /** @param isClipped whether the node lacks the events at the wanted time, so that this start is later. */

@@ -28,6 +28,8 @@ final class ModelFile
 {
     /** The ASCII bytes of "LOCKSTEP". */
     private static final long MAGIC = 0x4C4F434B53544550L;
+    /** "LOCKPART". Release 0.7.0 would not resume this model's backfill, so it must ignore the file. */
+    private static final long BACKFILLING_MAGIC = 0x4C4F434B50415254L;
     private static final int BUFFER_LENGTH = 256 * 1024;
     /** One fsync of a whole model would delay every other fsync on the same disk by hundreds of milliseconds. */
     private static final int SYNC_INTERVAL_BYTES = 4 * 1024 * 1024;
@@ -78,7 +80,8 @@ final class ModelFile
 
     private static Checkpoint checkpoint(final DataInputStream input) throws IOException
     {
-        if (MAGIC != input.readLong())
+        final long magic = input.readLong();
+        if (MAGIC != magic && BACKFILLING_MAGIC != magic)
         {
             throw new IllegalArgumentException("not a read model file: wrong magic number");
         }
@@ -110,7 +113,7 @@ final class ModelFile
         private final DataOutputStream output;
         private int unsyncedBytes;
 
-        Output(final Path file, final Checkpoint checkpoint) throws IOException
+        Output(final Path file, final Checkpoint checkpoint, final boolean isBackfilling) throws IOException
         {
             this.file = file;
             final Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
@@ -120,7 +123,7 @@ final class ModelFile
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             output = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_LENGTH));
-            output.writeLong(MAGIC);
+            output.writeLong(isBackfilling ? BACKFILLING_MAGIC : MAGIC);
             output.writeLong(checkpoint.eventSeq());
             output.writeLong(checkpoint.position());
             output.writeLong(checkpoint.chainHash());

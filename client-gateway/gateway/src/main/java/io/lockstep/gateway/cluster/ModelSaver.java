@@ -46,6 +46,7 @@ final class ModelSaver implements AutoCloseable
     private final AtomicReference<Runnable> onNextSave = new AtomicReference<>();
     private volatile boolean isWriting;
     private volatile boolean hasFailed;
+    private volatile boolean isBackfilling;
     private volatile long savedEventSeq = NOTHING;
     private volatile long neededEventSeq;
 
@@ -88,6 +89,12 @@ final class ModelSaver implements AutoCloseable
     void afterNextSave(final Runnable task)
     {
         onNextSave.set(task);
+    }
+
+    /** Whether the files from now on hold a model that still awaits its history. */
+    void onBackfill(final boolean isRunning)
+    {
+        isBackfilling = isRunning;
     }
 
     private boolean isSaved(final ModelUpdater feed)
@@ -157,7 +164,7 @@ final class ModelSaver implements AutoCloseable
         {
             if (null == output)
             {
-                output = new ModelFile.Output(file, begin);
+                output = new ModelFile.Output(file, begin, isBackfilling);
             }
             output.write(image);
             if (!isMore)
@@ -198,14 +205,15 @@ final class ModelSaver implements AutoCloseable
     void saveAll(final ModelUpdater feed)
     {
         close();
-        if (lastNs <= MAX_LAST_NS && !isSaved(feed) && saveWhole(file, feed, recorder))
+        if (lastNs <= MAX_LAST_NS && !isSaved(feed) && saveWhole(file, feed, recorder, isBackfilling))
         {
             complete(onNextSave.get());
         }
     }
 
     /** Saves a model on its own thread, between commands. Returns whether it did. */
-    static boolean saveWhole(final Path file, final ModelUpdater feed, final EventRecorder recorder)
+    static boolean saveWhole(
+        final Path file, final ModelUpdater feed, final EventRecorder recorder, final boolean isBackfilling)
     {
         final Checkpoint checkpoint = feed.checkpointBefore();
         if (null == checkpoint)
@@ -213,7 +221,7 @@ final class ModelSaver implements AutoCloseable
             return false;
         }
         final ModelSerializer image = ModelSerializer.empty();
-        try (ModelFile.Output whole = new ModelFile.Output(file, checkpoint))
+        try (ModelFile.Output whole = new ModelFile.Output(file, checkpoint, isBackfilling))
         {
             final ModelWriter all = new ModelWriter(feed.model());
             boolean isMore = true;

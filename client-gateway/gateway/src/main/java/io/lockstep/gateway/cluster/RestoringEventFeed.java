@@ -124,7 +124,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
         feed.record(isRecordingOlder ? EventRecorder.NONE : recorder);
         if (isRecordingOlder || null != past && ModelStartPoint.Source.FILE == past.source())
         {
-            backfill(past, (model) -> ModelSaver.saveWhole(loader.file(), model, recorder));
+            backfill(past, (model) -> ModelSaver.saveWhole(loader.file(), model, recorder, false));
         }
     }
 
@@ -148,7 +148,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
             next.start().model().hasOnlyTrades() ? "public trades" : "history", planEventSeq);
         // A restart would take the progress of an incomplete plan for that of a complete one.
         backfill(next.start(), !next.isComplete() ? (model) -> {} :
-            (model) -> ModelSaver.saveWhole(planner.progressFile(), model, EventRecorder.NONE));
+            (model) -> ModelSaver.saveWhole(planner.progressFile(), model, EventRecorder.NONE, true));
         return 1;
     }
 
@@ -306,6 +306,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     public int onCycle(final long nowNs)
     {
         loader.planner().onTime(nowNs);
+        saver.onBackfill(isReadingHistory());
         return maySave() ? saver.poll(nowNs, feed) : 0;
     }
 
@@ -331,6 +332,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
     public void close()
     {
         loader.close();
+        saver.onBackfill(isReadingHistory());
         if (maySave())
         {
             saver.saveAll(feed);

@@ -294,11 +294,18 @@ public final class BookView
         candles.markMissing(last);
     }
 
-    /** Whether no trade is known from an earlier millisecond. */
-    boolean isInFirstMillisecond(final TradeView trade)
+    boolean hasTrades()
     {
-        return trades.isEmpty() && (lastEvictedTradeId < 0 ||
-            TimeUnit.NANOSECONDS.toMillis(lastEvictedTradeNs) == TimeUnit.NANOSECONDS.toMillis(trade.timeNs()));
+        return !trades.isEmpty();
+    }
+
+    /** A backfill knows from what time on it has a market's trades. Only the first one tells from what id on. */
+    void onCollected(final long tradeId)
+    {
+        if (0 == lastEvictedTradeId && trades.isEmpty())
+        {
+            markMissing(new TradeView(tradeId - 1, 0, 0, 0, lastEvictedTradeNs, false));
+        }
     }
 
     /** Takes over the trades, statistics and candles of another model's book, which must not be used afterwards. */

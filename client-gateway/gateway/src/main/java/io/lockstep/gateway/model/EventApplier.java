@@ -78,10 +78,7 @@ final class EventApplier implements EventListener
         state.clusterTimeNs = header.clusterTimeNs();
         if (state.hasOnlyTrades)
         {
-            if (TradeDecoder.TEMPLATE_ID == view.templateId())
-            {
-                collect(view.trade());
-            }
+            collect(view);
         }
         else if (!state.hasOnlyOrders)
         {
@@ -532,20 +529,29 @@ final class EventApplier implements EventListener
     }
 
     /**
-     * The price before a market's first trade is unknown, so its history begins after that trade's millisecond. A
-     * market that first trades after the gap is left out, because the other model has more of it.
+     * A market that first trades after the gap is left out, because the other model has more of it. The price before
+     * a market's first collected trade stays unknown.
      */
-    private void collect(final TradeDecoder event)
+    private void collect(final EventView event)
     {
-        final TradeView trade = publicTradeOf(event);
-        final BookView book = state.bookOf(event.instrumentId());
-        if (state.eventSeq <= state.missing.eventSeq() && book.isInFirstMillisecond(trade))
+        if (!state.hasBooks())
         {
-            book.markMissing(trade);
+            final TradeView begin = new TradeView(0, 0, 0, 0, state.clusterTimeNs, false);
+            state.referenceData.instruments().forEach((it) -> state.bookOf(it.instrumentId()).markMissing(begin));
         }
-        else if (book.lastTradeId() >= 0)
+        if (InstrumentCreatedDecoder.TEMPLATE_ID == event.templateId())
         {
-            add(book, trade, event);
+            // Nothing of this market is missing.
+            state.renewBook(event.instrument().instrumentId());
+        }
+        else if (TradeDecoder.TEMPLATE_ID == event.templateId())
+        {
+            final BookView book = state.bookOf(event.trade().instrumentId());
+            if (book.hasTrades() || state.eventSeq <= state.missing.eventSeq())
+            {
+                book.onCollected(event.trade().tradeId());
+                add(book, publicTradeOf(event.trade()), event.trade());
+            }
         }
     }
 

@@ -142,12 +142,24 @@ final class ModelState
         });
     }
 
+    boolean hasBooks()
+    {
+        return !books.isEmpty();
+    }
+
+    /** Replaces a book that has no candles yet. */
+    void renewBook(final int instrumentId)
+    {
+        books.remove(instrumentId);
+        bookOf(instrumentId);
+    }
+
     /** Takes the public trades of each market for which the other state has earlier ones. */
     void takeTrades(final ModelState other)
     {
         other.books.forEach((instrumentId, book) ->
         {
-            if (book.lastTradeId() >= 0)
+            if (book.hasTrades())
             {
                 bookOf(instrumentId).takeTrades(book);
             }

@@ -22,6 +22,7 @@ import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.service.RandomExchange;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,11 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -341,9 +343,11 @@ class RestoringEventFeedTest
             return Files.notExists(directory.resolve("model"));
         };
         assertTrue(run(10).isHistoryMissing());
+        assertEquals("LOCKPART", magicOfModelFile(), "release 0.7.0 must ignore it");
 
         stallEventSeq = Long.MAX_VALUE;
         assertWhole(run(10));
+        assertEquals("LOCKSTEP", magicOfModelFile());
         assertEquals(List.of(exchange.eventCount() - 1L, stalledAt - 1), beginnings);
         assertFalse(Files.exists(directory.resolve("model" + BackfillPlanner.SUFFIX)));
         assertWhole(run(10));
@@ -418,6 +422,12 @@ class RestoringEventFeedTest
         assertEquals(List.of(gapEventSeq, gapEventSeq - 100), beginnings);
     }
 
+    private String magicOfModelFile()
+    {
+        return new String(
+            UncheckedIo.get(() -> Files.readAllBytes(directory.resolve("model"))), 0, 8, StandardCharsets.US_ASCII);
+    }
+
     private BackfillWindow windowAt(final long eventSeq, final boolean isClipped)
     {
         long position = 0;
@@ -440,8 +450,9 @@ class RestoringEventFeedTest
         final ReadModel whole = new ReadModel();
         final SnapshotModelBuilder snapshot = snapshot(0);
         final ReadModel unfilled = snapshot.model();
-        final Map<Integer, Long> firstMs = new HashMap<>();
+        final Set<Long> windowTradeIds = new HashSet<>();
         final EventView view = new EventView();
+        final long windowMs = view.wrap(exchange.event(windowEventSeq + 1), 0).header().clusterTimeNs() / 1_000_000;
         for (long seq = 1; seq <= lastRecorded; seq++)
         {
             whole.apply(exchange.event(seq), 0);
@@ -451,7 +462,7 @@ class RestoringEventFeedTest
             }
             else if (seq > windowEventSeq && EventType.TRADE == view.wrap(exchange.event(seq), 0).type())
             {
-                firstMs.putIfAbsent(view.trade().instrumentId(), whole.clusterTimeNs() / 1_000_000);
+                windowTradeIds.add(view.trade().tradeId());
             }
         }
         assertEquals(ModelText.present(whole), ModelText.present(model));
@@ -461,13 +472,14 @@ class RestoringEventFeedTest
             final int id = instrument.instrumentId();
             final List<TradeView> known = unfilled.book(id).trades(Integer.MAX_VALUE);
             final List<TradeView> expected = whole.book(id).trades(Integer.MAX_VALUE).stream().filter((trade) ->
-                known.contains(trade) || trade.timeNs() / 1_000_000 > firstMs.getOrDefault(id, Long.MAX_VALUE))
-                .toList();
+                known.contains(trade) || windowTradeIds.contains(trade.tradeId())).toList();
             assertEquals(expected, model.book(id).trades(Integer.MAX_VALUE), "seed " + SEED);
             assertEquals(whole.book(id).lastPrice(), model.book(id).candles().lastPrice());
             final TradeSummary day = model.book(id).lastDay(whole.clusterTimeNs() / 1_000_000);
             assertEquals(expected.stream().filter((trade) -> trade.timeNs() / 1_000_000 >= day.openTimeMs()).count(),
                 day.count());
+            assertTrue(expected.size() == known.size() || day.openTimeMs() <= windowMs + 1 ||
+                day.openTimeMs() == whole.book(id).lastDay(whole.clusterTimeNs() / 1_000_000).openTimeMs());
             gained += expected.size() - known.size();
         }
         assertTrue(gained > 0, "seed " + SEED);
@@ -518,7 +530,7 @@ class RestoringEventFeedTest
                     begin = eventSeq - 1;
                     writer = new ModelWriter(model);
                     output = new ModelFile.Output(
-                        directory.resolve("model"), new Checkpoint(begin, before, hash(begin)));
+                        directory.resolve("model"), new Checkpoint(begin, before, hash(begin)), false);
                 }
                 image.clear();
                 final boolean isMore = writer.write(image);

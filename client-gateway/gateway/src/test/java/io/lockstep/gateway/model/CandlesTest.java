@@ -45,6 +45,20 @@ class CandlesTest
         candles.add(trade);
     }
 
+    @Test
+    void shouldCountTheFirstBackfilledTradeAndMakeUpNoEarlierPrice()
+    {
+        final long tradeMs = BEGIN_MS + 5 * HOUR_MS;
+        final long nowMs = BEGIN_MS + 25 * HOUR_MS;
+        candles.markMissing(new TradeView(0, 0, 0, 0, TimeUnit.MILLISECONDS.toNanos(BEGIN_MS), false));
+        trade(tradeMs, 70, 1);
+
+        assertEquals(1, candles.since((nowMs - DAY_MS) / MINUTE_MS * MINUTE_MS, nowMs).count());
+        assertNull(candles.newest(CandleInterval.HOUR_1, 0, nowMs, 21).evicted());
+        assertEquals(tradeMs / HOUR_MS * HOUR_MS,
+            candles.newest(CandleInterval.HOUR_1, 0, nowMs, 22).evicted().keptFromMs());
+    }
+
     /** Against all trades added up one by one, for every interval, in several time zones. */
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 330", "3, -720", "4, 840", "5, 345", "6, 7"})

@@ -44,6 +44,13 @@ final class CandleSeries
         return keptFromMs;
     }
 
+    /** As {@link #keptFromMs}, but without the empty candles whose price is unknown. */
+    long pricedFromMs()
+    {
+        return Long.MIN_VALUE == keptFromMs || 0 != previousPrice || candles.isEmpty() ? keptFromMs :
+            Math.max(keptFromMs, candles.get(0).beginMs);
+    }
+
     /** The price of the market's first trade; 0 if there is none, or its candle was evicted. */
     long firstPrice()
     {

@@ -126,16 +126,16 @@ public final class Candles
         final CandleSeries series = longestPartOf(interval, offsetMs);
         if (NEVER == firstTradeMs)
         {
-            return new CandlePage(candles, series.keptFromMs(), null);
+            return new CandlePage(candles, series.pricedFromMs(), null);
         }
         final boolean hasPast = null != past();
         long beginMs = Math.max(firstBeginMs, interval.beginOf(hasPast ? past.beginMs() : firstTradeMs, offsetMs));
         final boolean isBeforeTrades = Math.min(lastBeginMs, interval.shift(beginMs, limit - 1L, offsetMs)) <
             interval.beginOf(firstTradeMs, offsetMs);
-        if (beginMs <= lastBeginMs && beginMs < series.keptFromMs() && !isBeforeTrades)
+        if (beginMs <= lastBeginMs && beginMs < series.pricedFromMs() && !isBeforeTrades)
         {
-            return new CandlePage(candles, series.keptFromMs(), new EvictedCandlePage(
-                interval, offsetMs, beginMs, lastBeginMs, limit, series.lengthMs(), series.keptFromMs(),
+            return new CandlePage(candles, series.pricedFromMs(), new EvictedCandlePage(
+                interval, offsetMs, beginMs, lastBeginMs, limit, series.lengthMs(), series.pricedFromMs(),
                 series.kept(interval, offsetMs, limit), series.tradeIdAfterEvicted(), past));
         }
         int index = series.indexOf(beginMs);
@@ -153,7 +153,7 @@ public final class Candles
         {
             past.addTo(candles);
         }
-        return new CandlePage(candles, series.keptFromMs(), null);
+        return new CandlePage(candles, series.pricedFromMs(), null);
     }
 
     private CandleSeries longestPartOf(final CandleInterval interval, final long offsetMs)
