@@ -14,6 +14,8 @@ import org.agrona.DirectBuffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Copies the terms of one recording into the event archive. Every method blocks for as long as the store does. */
 final class TermCopier
@@ -26,7 +28,7 @@ final class TermCopier
 
     private interface EventHandler
     {
-        void onEvent(DirectBuffer buffer, int offset, int length);
+        void onEvent(long position, DirectBuffer buffer, int offset, int length);
     }
 
     TermCopier(
@@ -60,23 +62,29 @@ final class TermCopier
      */
     void copy(final long from, final boolean isReadBack) throws IOException
     {
-        final long[] first = boundary(from);
-        if (null == first)
+        final EventFileName name = findCopy(from, boundary(from));
+        if (null == name)
         {
-            return;
-        }
-        final EventFileName name = findCopy(from, first);
-        if (null == name && compresses)
-        {
-            archive.writeCompressed(collect(from));
-        }
-        else if (null == name)
-        {
-            archive.write(collect(from));
+            for (final EventFile file : collect(from))
+            {
+                write(file);
+            }
         }
         else if (isReadBack)
         {
             archive.confirm(name);
+        }
+    }
+
+    private void write(final EventFile file) throws IOException
+    {
+        if (compresses)
+        {
+            archive.writeCompressed(file);
+        }
+        else
+        {
+            archive.write(file);
         }
     }
 
@@ -98,7 +106,7 @@ final class TermCopier
     private long[] boundary(final long position) throws IOException
     {
         final long[] event = new long[2];
-        read(position, position + 1, (buffer, offset, length) ->
+        read(position, position + 1, (at, buffer, offset, length) ->
         {
             event[0] = EventFile.eventSeqOf(buffer, offset);
             event[1] = EventFile.hashOf(buffer, offset, length);
@@ -106,16 +114,38 @@ final class TermCopier
         return 0 == event[0] ? null : event;
     }
 
-    private EventFile collect(final long from) throws IOException
+    /** Returns one file, or one for each side of the padding that stands for an accepted loss of events. */
+    private List<EventFile> collect(final long from) throws IOException
     {
-        final EventFile.Builder builder = new EventFile.Builder(from);
         final long end = endOfTerm(from);
-        read(from, Math.min(end, range.endPosition()), builder::add);
+        final List<EventFile.Builder> runs = new ArrayList<>();
+        final long[] next = {-1, -1};
+        final EventHandler handler = (position, buffer, offset, length) ->
+        {
+            final long eventSeq = EventFile.eventSeqOf(buffer, offset);
+            final boolean followsLoss = position != next[0] && eventSeq > next[1];
+            if (followsLoss && position < end)
+            {
+                runs.add(new EventFile.Builder(position));
+            }
+            if (!followsLoss || position < end)
+            {
+                runs.get(runs.size() - 1).add(buffer, offset, length);
+            }
+            next[0] = EventStream.positionAfter(position, length);
+            next[1] = eventSeq + 1;
+        };
+        read(from, Math.min(end, range.endPosition()), handler);
         if (isComplete(from))
         {
-            read(end, end + 1, builder::add);
+            read(end, end + 1, handler);
         }
-        return builder.build(segments.file(segments.beginOfFile(from)));
+        final List<EventFile> files = new ArrayList<>();
+        for (final EventFile.Builder run : runs)
+        {
+            files.add(run.build(segments.file(segments.beginOfFile(from))));
+        }
+        return files;
     }
 
     /** Reads the files, because a replay would cost the archive's thread, which also records the Raft log. */
@@ -125,7 +155,7 @@ final class TermCopier
         {
             if (!RecordedFrames.isPadding(buffer, frame))
             {
-                handler.onEvent(buffer, frame + RecordedFrames.HEADER_LENGTH,
+                handler.onEvent(position, buffer, frame + RecordedFrames.HEADER_LENGTH,
                     RecordedFrames.length(buffer, frame) - RecordedFrames.HEADER_LENGTH);
             }
         });

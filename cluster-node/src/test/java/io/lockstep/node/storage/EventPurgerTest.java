@@ -11,10 +11,14 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.aeronpatch.CatalogImage;
+import io.lockstep.aeronpatch.RecordedFrames;
+import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.aeronpatch.VerifyingReplayBuffer;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.archive.EventFileName;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.testing.Await;
@@ -34,8 +38,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -269,6 +275,36 @@ class EventPurgerTest
                 return 2L * FILE_LENGTH == archive.getStartPosition(recordingId);
             });
         }
+    }
+
+    @Test
+    void shouldArchiveBothSidesOfAnAcceptedLoss() throws IOException
+    {
+        fill(2L * FILE_LENGTH + 1);
+        final int frameLength = EVENT_LENGTH + RecordedFrames.HEADER_LENGTH;
+        final StoredRecording recording = CatalogImage.read(folder.resolve("archive")).newestEvents();
+        for (final long lost : List.of(10L * frameLength, (long)FILE_LENGTH))
+        {
+            try (RandomAccessFile segment = new RandomAccessFile(file(recordingId, lost & -FILE_LENGTH), "rw"))
+            {
+                segment.seek(lost % FILE_LENGTH);
+                segment.write(RecordedFrames.padding(recording, lost, lost + 2 * frameLength));
+            }
+        }
+        final EventArchive store = mountedStore();
+        unneeded = publication.position();
+
+        archiver(store).runRound();
+
+        final List<String> runs = new ArrayList<>();
+        for (final Path file : store.files())
+        {
+            final EventFile events = store.read(EventFileName.parse(file.getFileName().toString()));
+            runs.add(events.name().firstSeq() + "-" + events.lastSeq());
+        }
+        final int perTerm = FILE_LENGTH / frameLength;
+        assertEquals(Set.of("1-10", "13-" + perTerm, perTerm + 3 + "-" + (2 * perTerm + 1)), Set.copyOf(runs));
+        assertEquals(2L * FILE_LENGTH, archive.getStartPosition(recordingId));
     }
 
     @Test
