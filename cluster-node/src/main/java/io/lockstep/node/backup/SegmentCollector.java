@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -210,7 +211,8 @@ public final class SegmentCollector
     private boolean isIntact(final EventSegment segment) throws IOException
     {
         final Path file = fileOf(segment.from());
-        final EventChainScanner scanner = new EventChainScanner(segment.previousHash());
+        // The first event may follow an accepted loss. The last hash proves all others.
+        final EventChainScanner scanner = new EventChainScanner(EventChainScanner.UNKNOWN_HASH);
         room.require(store.isLocal() ? 0 : 2L * segmentLength());
         try
         {
@@ -219,10 +221,7 @@ public final class SegmentCollector
                 throw new DamagedFileException("it is unreadable");
             }
             scanner.scan(events, segment.from(), segment.end());
-            if (scanner.hash() != segment.lastHash())
-            {
-                throw new DamagedFileException("it has other events");
-            }
+            requireSame(segment, scanner);
             return true;
         }
         catch (final DamagedFileException ex)
@@ -236,22 +235,36 @@ public final class SegmentCollector
         }
     }
 
+    private static void requireSame(final EventSegment segment, final EventChainScanner scanner)
+        throws DamagedFileException
+    {
+        if ((0 == scanner.lastEventSeq() ? segment.previousHash() : scanner.hash()) != segment.lastHash())
+        {
+            throw new DamagedFileException("it has other events");
+        }
+    }
+
     private EventSegment copy(final long from) throws IOException
     {
         final long end = events.files().endOfFile(from);
         final Path file = fileOf(from);
-        final Long nextShared = proved.ceilingKey(end);
-        final EventSegment damaged = proved.get(from);
+        final long readAheadTo = Objects.requireNonNullElse(proved.ceilingKey(end), newest.startPosition());
+        final EventSegment shared = proved.get(from);
         // A replacement keeps the name under which other backups know the segment.
-        final long previousHash = collected.isEmpty() && null != damaged ? damaged.previousHash() : chain.hash();
+        final boolean isReplacement = null != shared && (collected.isEmpty() || shared.previousHash() == chain.hash());
         room.require((null == store || store.isLocal() ? 1L : 2L) * segmentLength());
-        chain = nodes.read(from, end, null == nextShared ? newest.startPosition() : nextShared, (replay) ->
+        final EventChainScanner scanned = nodes.read(from, end, readAheadTo, (replay) ->
         {
-            final EventChainScanner scanner = chain.copy();
+            final EventChainScanner scanner =
+                isReplacement ? new EventChainScanner(EventChainScanner.UNKNOWN_HASH) : chain.copy();
             try
             {
                 replay.writeSegment(file, events.files().beginOfFile(from), end);
                 scanner.scan(events, from, end);
+                if (isReplacement)
+                {
+                    requireSame(shared, scanner);
+                }
                 return scanner;
             }
             catch (final IOException | RuntimeException ex)
@@ -260,7 +273,8 @@ public final class SegmentCollector
                 throw ex;
             }
         });
-        final EventSegment segment = new EventSegment(from, end, previousHash, chain.hash());
+        final EventSegment segment = isReplacement ? shared : new EventSegment(from, end, chain.hash(), scanned.hash());
+        chain = 0 == scanned.lastEventSeq() && isReplacement ? new EventChainScanner(shared.lastHash()) : scanned;
         if (null != store)
         {
             store.add(segment, file);

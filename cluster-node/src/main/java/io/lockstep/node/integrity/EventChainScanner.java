@@ -133,7 +133,8 @@ public final class EventChainScanner
         return firstEventSeq;
     }
 
-    long lastEventSeq()
+    /** 0 until it has scanned an event. */
+    public long lastEventSeq()
     {
         return eventSeq;
     }
