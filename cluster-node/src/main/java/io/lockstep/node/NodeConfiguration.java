@@ -120,6 +120,9 @@ public record NodeConfiguration(
     private static final Setting<Boolean> ARCHIVE_COMPRESSION = KEYS.add(
         ChangedDefault.ARCHIVE_COMPRESSION, Rule.flag(),
         "whether the node compresses the files that it adds to the event archive; release 0.7.0 cannot read those");
+    private static final Setting<Boolean> INCREMENTAL_BACKUPS = KEYS.add(
+        ChangedDefault.INCREMENTAL_BACKUPS, Rule.flag(),
+        "whether the backups that --keep retains in a local folder share their events; mounted and S3 ones always do");
     private static final Setting<Boolean> CREATES_CLUSTER = KEYS.add(ChangedDefault.CLUSTER_CREATION, Rule.flag(),
         "whether a node without data creates a cluster if no peer has a log. Otherwise that needs the file " +
         CreationMarker.FILE + " in data.dir, so nodes that have all lost their disks wait for a restore");
@@ -296,6 +299,12 @@ public record NodeConfiguration(
     public static NodeConfiguration read(final Path file)
     {
         return of(KEYS.read(file));
+    }
+
+    /** Reads the one key that concerns backups, and no running node. */
+    static boolean hasIncrementalBackups(final Path file)
+    {
+        return KEYS.read(file).get(INCREMENTAL_BACKUPS);
     }
 
     /** @throws SettingsException if a key is unknown, missing or invalid. */

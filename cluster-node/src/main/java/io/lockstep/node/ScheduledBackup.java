@@ -39,8 +39,8 @@ public final class ScheduledBackup
     private static final Metric SIZE = LIST.gauge("lockstep_backup_bytes", "Size of the last successful backup.");
 
     @Command(name = "ScheduledBackup", mixinStandardHelpOptions = true,
-        description = "Adds a backup of the running nodes to FOLDER, named after the time. It copies only the events " +
-            "that earlier backups there lack. Trading continues.")
+        description = "Adds a backup of the running nodes to FOLDER, named after the time. An incremental one copies " +
+            "only the events that earlier backups there lack. Trading continues.")
     private static final class Arguments implements Callable<Integer>
     {
         @Option(names = "--keep", paramLabel = "N",
@@ -85,10 +85,9 @@ public final class ScheduledBackup
             }
             final NodeConfiguration node = NodeConfiguration.read(config);
             final boolean needsMark = isMounted || Boolean.parseBoolean(mounted);
-            // In the released form, a backup that succeeds has never inherited damage.
-            isRecheck |= !needsMark && !S3Client.isLocation(folder);
+            final boolean isShared = needsMark || NodeConfiguration.hasIncrementalBackups(config);
             final BackupStore store = !S3Client.isLocation(folder) ?
-                new FolderStore(Path.of(folder).toAbsolutePath(), needsMark) :
+                new FolderStore(Path.of(folder).toAbsolutePath(), needsMark, isShared) :
                 new S3Store(new S3Client(folder, System.getenv()), Objects.requireNonNullElse(
                 workDir, node.dataDir().toAbsolutePath().getParent()).resolve("backup-work"));
             final ScheduledBackup backups =

@@ -2,6 +2,8 @@ package io.lockstep.node;
 
 import io.lockstep.aeronpatch.CatalogImage;
 import io.lockstep.aeronpatch.DamagedFileException;
+import io.lockstep.aeronpatch.RecordedFrames;
+import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.node.backup.BackupStore;
 import io.lockstep.node.backup.FolderStore;
 import io.lockstep.node.backup.RoomGuard;
@@ -72,7 +74,7 @@ class IncrementalBackupTest
     @Test
     void shouldCopyOnlyNewSegmentsAndReplaceADamagedOne() throws IOException
     {
-        final BackupStore store = new FolderStore(dir, false);
+        final BackupStore store = new FolderStore(dir, false, true);
         tradeIntoSegment(1);
         final Path first = Path.of(backUp(store, 2, false));
         tradeIntoSegment(2);
@@ -84,16 +86,16 @@ class IncrementalBackupTest
         assertWhole(second);
 
         final Path damaged = segments(third).get(1);
-        try (RandomAccessFile file = new RandomAccessFile(damaged.toFile(), "rw"))
-        {
-            file.seek(1_000_000);
-            file.write(new byte[100]);
-        }
+        damage(damaged);
         assertFault(third, damaged.getFileName() + " is damaged");
         final Path fourth = Path.of(backUp(store, 2, true));
         assertEquals(List.of(true, false, false), sharing(third, fourth));
         assertWhole(fourth);
         assertRestores(fourth);
+
+        final Path independent = Path.of(backUp(new FolderStore(dir, false, false), 2, false));
+        assertEquals(List.of(false, false, false), sharing(fourth, independent));
+        assertWhole(independent);
 
         final Path missing = segments(fourth).get(0);
         Files.delete(missing);
@@ -102,9 +104,45 @@ class IncrementalBackupTest
 
     @Test
     @Tag("slow")
+    void shouldShareAndReplaceTheSegmentsAroundAnAcceptedLoss() throws IOException
+    {
+        tradeIntoSegment(2);
+        final Path archiveDir = cluster.dataDir(0).resolve("archive");
+        final StoredRecording events = CatalogImage.read(archiveDir).newestEvents();
+        final long lost = SEGMENT_LENGTH - EventStream.TERM_LENGTH;
+        try (RandomAccessFile file = new RandomAccessFile(events.files().file(0).toFile(), "rw"))
+        {
+            file.seek(lost);
+            for (long position = lost; position < SEGMENT_LENGTH; position += 1 << 20)
+            {
+                file.write(RecordedFrames.padding(events, position, position + (1 << 20)));
+            }
+        }
+        final BackupStore store = new FolderStore(dir, false, true);
+        final Path first = Path.of(backUp(store, 9, true));
+        final Path second = Path.of(backUp(store, 9, true));
+        assertEquals(List.of(true, true, false), sharing(first, second));
+
+        damage(segments(second).get(1));
+        final Path third = Path.of(backUp(store, 9, true));
+        assertEquals(List.of(true, false, false), sharing(second, third));
+        assertWhole(third);
+    }
+
+    private static void damage(final Path segment) throws IOException
+    {
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw"))
+        {
+            file.seek(1_000_000);
+            file.write(new byte[100]);
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void shouldShareNothingOfAHistoryThatARestoreHasLeft() throws IOException
     {
-        final BackupStore store = new FolderStore(dir, false);
+        final BackupStore store = new FolderStore(dir, false, true);
         tradeIntoSegment(1);
         final Path common = Path.of(backUp(store, 9, false));
         tradeIntoSegment(2);
@@ -125,7 +163,7 @@ class IncrementalBackupTest
     @Test
     void shouldStopBeforeTheDiskIsFullAndNameAHole() throws IOException
     {
-        final BackupStore store = new FolderStore(dir, false);
+        final BackupStore store = new FolderStore(dir, false, true);
         tradeIntoSegment(0);
         final Path backup = Path.of(backUp(store, 1, false));
         final ScheduledBackup next = new ScheduledBackup(cluster.node(0).configuration(), store, 1, null);

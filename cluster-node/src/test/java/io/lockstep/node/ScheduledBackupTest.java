@@ -57,7 +57,7 @@ class ScheduledBackupTest
             new TestTrading(client).setUp();
             final Path metrics = folder.resolve("backup.prom");
             final ScheduledBackup backup =
-                new ScheduledBackup(cluster.node(0).configuration(), new FolderStore(folder, false), 2, metrics);
+                new ScheduledBackup(cluster.node(0).configuration(), new FolderStore(folder, false, true), 2, metrics);
             backup.run(Instant.parse("2026-03-01T10:20:30.5Z"), null, false);
             // A wrong clock has named these.
             Files.createDirectories(folder.resolve("2036-03-01T10-20-30Z"));
@@ -99,7 +99,7 @@ class ScheduledBackupTest
     @Test
     void shouldRefuseAnEmptyMountPoint() throws IOException
     {
-        final FolderStore store = new FolderStore(folder, true);
+        final FolderStore store = new FolderStore(folder, true, true);
         final String message = assertThrows(IOException.class, () -> store.begin("2026-03-01T10-20-30Z")).getMessage();
         assertTrue(message.contains("lacks the file lockstep-backups"), message);
         assertEquals(Set.of(), names());

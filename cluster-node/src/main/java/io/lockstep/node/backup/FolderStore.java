@@ -31,13 +31,19 @@ public final class FolderStore implements BackupStore
     private final Path folder;
     private final Path shared;
     private final boolean isMounted;
-    private boolean hasLinks = true;
+    private final boolean isShared;
+    private boolean hasLinks;
 
-    /** @param isMounted whether the folder must have the {@link #MOUNT_MARK}. */
-    public FolderStore(final Path folder, final boolean isMounted)
+    /**
+     * @param isMounted whether the folder must have the {@link #MOUNT_MARK}.
+     * @param isShared false for full copies, so that one bad sector damages only one backup.
+     */
+    public FolderStore(final Path folder, final boolean isMounted, final boolean isShared)
     {
         this.folder = folder;
         this.isMounted = isMounted;
+        this.isShared = isShared;
+        hasLinks = isShared;
         shared = folder.resolve(".segments");
     }
 
@@ -65,6 +71,11 @@ public final class FolderStore implements BackupStore
 
     @Override
     public List<EventSegment> segments()
+    {
+        return isShared ? linked() : List.of();
+    }
+
+    private List<EventSegment> linked()
     {
         return names(shared).stream().flatMap((name) -> EventSegment.parse(name).stream()).toList();
     }
@@ -129,9 +140,9 @@ public final class FolderStore implements BackupStore
             DurableFiles.move(folder.resolve(old), DurableFiles.unfinished(folder.resolve(old)));
         }
         final Set<EventSegment> used = Set.copyOf(segments.values());
-        for (final EventSegment segment : segments())
+        for (final EventSegment segment : linked())
         {
-            if (!used.contains(segment))
+            if (!isShared || !used.contains(segment))
             {
                 Files.delete(pathOf(segment));
             }
@@ -143,7 +154,7 @@ public final class FolderStore implements BackupStore
     public void cleanUp(final boolean isOutOfRoom) throws IOException
     {
         backups(DurableFiles.UNFINISHED).forEach((name) -> IoUtil.delete(folder.resolve(name).toFile(), false));
-        for (final EventSegment segment : isOutOfRoom ? segments() : List.<EventSegment>of())
+        for (final EventSegment segment : isOutOfRoom ? linked() : List.<EventSegment>of())
         {
             if (1 == (Integer)Files.getAttribute(pathOf(segment), "unix:nlink"))
             {

@@ -31,7 +31,7 @@ class BackupStoreTest
     @Test
     void shouldKeepAnInterruptedBackupsSegmentsUnlessRoomIsShort() throws IOException
     {
-        final FolderStore store = new FolderStore(dir, false);
+        final FolderStore store = new FolderStore(dir, false, true);
         store.add(FIRST, Files.writeString(store.begin(NAME).resolve("0.rec"), "first"));
         store.commit(NAME, Map.of("0.rec", FIRST), 1, null);
         store.add(SECOND, Files.writeString(store.begin("2026-03-02T00-00-00Z").resolve("64.rec"), "second"));
@@ -49,7 +49,7 @@ class BackupStoreTest
         {
             Files.writeString(otherDisk.resolve(FIRST.name()), "first");
             Files.createSymbolicLink(dir.resolve(".segments"), otherDisk);
-            final FolderStore store = new FolderStore(dir, false);
+            final FolderStore store = new FolderStore(dir, false, true);
             final Path backup = store.begin(NAME);
             store.reuse(FIRST, backup.resolve("0.rec"));
             store.add(SECOND, Files.writeString(backup.resolve("64.rec"), "second"));

@@ -88,6 +88,9 @@ public enum ChangedDefault
         "a node that stays down stops the purge of the log, until the others' disks are full",
         "A node that needs more log cannot help to elect a leader until it has rebuilt itself. " +
         "Release 0.7.0 rejects the key"),
+    INCREMENTAL_BACKUPS("backup.incremental", "node", V0_8, "false", "true",
+        "each backup in a local folder is a full copy of all events",
+        "Kept backups share files, so copy them to a second place. Release 0.7.0 rejects the key"),
     CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
         "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback"),

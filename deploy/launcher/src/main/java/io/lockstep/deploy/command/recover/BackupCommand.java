@@ -32,8 +32,8 @@ import java.util.List;
 public final class BackupCommand extends InstanceCommand
 {
     @Option(names = "--keep", paramLabel = "N",
-        description = "Write the backup to a timestamped subdirectory of FOLDER, and keep only the newest N. It " +
-            "copies only the events that the earlier ones lack.")
+        description = "Write the backup to a timestamped subdirectory of FOLDER, and keep only the newest N. With " +
+            "--mounted, S3 or the defaults of 0.8, it copies only the events that the earlier ones lack.")
     private Integer kept;
 
     @Option(names = "--metrics-file", paramLabel = "FILE",
@@ -48,7 +48,7 @@ public final class BackupCommand extends InstanceCommand
     private boolean isRecheck;
 
     @Option(names = "--reserve-mb", paramLabel = "N", description = "Stop before less than N MiB are free. By " +
-        "default that is a tenth of the node's disk, and 64 MiB of another.")
+        "default that is 64, or a tenth of the disk of a node with a reserve.")
     private Long reserveMb;
 
     @Option(names = "--work-dir", paramLabel = "DIR",
