@@ -8,6 +8,8 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.zip.CRC32C;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /** Reads the headers of frames as the archive has recorded them. */
@@ -82,13 +84,38 @@ public final class RecordedFrames
     /** Returns a padding frame that fills a range within one term. */
     public static byte[] padding(final StoredRecording recording, final long from, final long to)
     {
+        final UnsafeBuffer frame = new UnsafeBuffer(new byte[(int)(to - from)]);
+        header(recording, from, frame).headerType(DataHeaderFlyweight.HDR_TYPE_PAD).frameLength(frame.capacity());
+        return frame.byteArray();
+    }
+
+    /** Returns the frame of an unfragmented message, as the archive records it at this position. */
+    public static byte[] message(
+        final StoredRecording recording,
+        final long position,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        final UnsafeBuffer frame =
+            new UnsafeBuffer(new byte[BitUtil.align(HEADER_LENGTH + length, FrameDescriptor.FRAME_ALIGNMENT)]);
+        frame.putBytes(HEADER_LENGTH, buffer, offset, length);
+        final CRC32C crc = new CRC32C();
+        crc.update(frame.byteArray(), HEADER_LENGTH, frame.capacity() - HEADER_LENGTH);
+        header(recording, position, frame).sessionId((int)crc.getValue())
+            .headerType(DataHeaderFlyweight.HDR_TYPE_DATA).frameLength(HEADER_LENGTH + length);
+        FrameSeal.put(frame, 0);
+        return frame.byteArray();
+    }
+
+    private static DataHeaderFlyweight header(
+        final StoredRecording recording, final long position, final UnsafeBuffer frame)
+    {
         final int termLength = recording.files().termLength();
-        final byte[] frame = new byte[(int)(to - from)];
-        new DataHeaderFlyweight(new UnsafeBuffer(frame))
-            .termOffset((int)(from % termLength)).termId(recording.initialTermId() + (int)(from / termLength))
-            .streamId(recording.streamId()).version(DataHeaderFlyweight.CURRENT_VERSION).flags((short)WHOLE)
-            .headerType(DataHeaderFlyweight.HDR_TYPE_PAD).frameLength(frame.length);
-        return frame;
+        final DataHeaderFlyweight header = new DataHeaderFlyweight(frame);
+        header.termOffset((int)(position % termLength)).termId(recording.initialTermId() + (int)(position / termLength))
+            .streamId(recording.streamId()).version(DataHeaderFlyweight.CURRENT_VERSION).flags((short)WHOLE);
+        return header;
     }
 
     /** Makes the checks that need nothing but the header. */

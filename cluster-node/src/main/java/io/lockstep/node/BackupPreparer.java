@@ -20,6 +20,7 @@ import io.lockstep.service.status.LogCheckpoint;
 import io.lockstep.settings.SettingsException;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -52,8 +53,8 @@ public final class BackupPreparer implements Runnable
     @Option(names = "--before", paramLabel = "POSITION", description = "Ends the log before this command.")
     private String point;
 
-    @Option(names = "--tail", description = "Leaves the events before the snapshot to the nodes' background fetch.")
-    private boolean isTail;
+    @Mixin
+    private TailOptions tail;
 
     private BackupPreparer()
     {
@@ -68,7 +69,7 @@ public final class BackupPreparer implements Runnable
     @Override
     public void run()
     {
-        prepare(from, into, null == point ? null : LogPoint.parse(point), isTail, System.out::println);
+        prepare(from, into, null == point ? null : LogPoint.parse(point), tail, System.out::println);
     }
 
     /** Prepares a backup with its whole log. */
@@ -89,12 +90,12 @@ public final class BackupPreparer implements Runnable
     public static RestoreManifest prepare(
         final Path backup, final Path target, final LogPoint before, final Consumer<String> progress)
     {
-        return prepare(backup, target, before, false, progress);
+        return prepare(backup, target, before, new TailOptions(), progress);
     }
 
-    /** @param isTail whether to leave out the events before the snapshot. A cut of the log may need them. */
+    /** @param tail when to leave out the events before the snapshot. */
     public static RestoreManifest prepare(
-        final Path backup, final Path target, final LogPoint before, final boolean isTail,
+        final Path backup, final Path target, final LogPoint before, final TailOptions tail,
         final Consumer<String> progress)
     {
         final Path source = backup.toAbsolutePath().normalize();
@@ -106,7 +107,7 @@ public final class BackupPreparer implements Runnable
         }
         try
         {
-            final HistorySplit split = isTail && null == before ? HistorySplit.of(source) : HistorySplit.NONE;
+            final HistorySplit split = HistorySplit.of(source, before, tail, progress);
             final RestoreManifest manifest = attempt(source, work, before, split, false, progress);
             PreparedBackup.seal(work, manifest);
             DurableFiles.move(work, target);

@@ -7,6 +7,7 @@ import io.lockstep.node.integrity.BackupChainVerifier;
 import io.lockstep.node.integrity.EventChainScanner;
 import io.lockstep.restore.DurableFiles;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
@@ -30,12 +31,14 @@ public final class BackupReader
     @Command(name = "fetch", description = "Downloads a backup from S3. Without a NAME, it is the newest.")
     static void fetch(
         @Parameters(paramLabel = "s3://BUCKET/PREFIX[/NAME]") final String location,
-        @Parameters(paramLabel = "TARGET") final Path target) throws IOException
+        @Parameters(paramLabel = "TARGET") final Path target,
+        @Mixin final TailOptions tail) throws IOException
     {
-        fetch(location, target.toAbsolutePath(), System.getenv());
+        fetch(location, target.toAbsolutePath(), tail, System.getenv());
     }
 
-    static void fetch(final String location, final Path target, final Map<String, String> environment)
+    static void fetch(
+        final String location, final Path target, final TailOptions tail, final Map<String, String> environment)
         throws IOException
     {
         final Path path = Path.of(location);
@@ -43,7 +46,14 @@ public final class BackupReader
         final boolean isNamed = BackupStore.NAME.matcher(last).matches();
         final Path workDir = DurableFiles.unfinished(target);
         new S3Store(new S3Client(isNamed ? path.getParent().toString() : location, environment), workDir)
-            .fetch(isNamed ? last : null, target, System.out::println);
+            .fetch(isNamed ? last : null, target, System.out::println, (backup) ->
+            {
+                // Without the archive, the nodes need this folder's older events.
+                final HistorySplit split =
+                    HistorySplit.of(backup, null, new TailOptions(false, tail.archive()), System.out::println);
+                split.applyTo(backup, System.out::println);
+                return split::isLeftOut;
+            });
     }
 
     @Command(name = "check", description = "Verifies the hash chain of a backup's events up to its snapshot.")

@@ -160,7 +160,8 @@ public final class ExchangeNode implements AutoCloseable
             hasStartedEmpty = !RecordingLogFile.exists(contexts.clusterDir());
             rebuildReporter = NodeRebuilder.ifEmpty(configuration.nodeId(), contexts, this::firstEventToCopy);
             historyFetcher = new HistoryFetcher(contexts, NodeStorage.peersOf(configuration), storage.status(),
-                HistoryRetention.of(configuration, status::unneededEventPosition, clock::confirmedTime));
+                HistoryRetention.of(configuration, status::unneededEventPosition, clock::confirmedTime))
+                .withArchive(configuration.upkeep().eventArchive());
             RestoreGuard.requireSameHistory(contexts);
             recover(contexts);
             new VoteKeeper(configuration.dataDir()).restore();

@@ -11,9 +11,12 @@ import io.lockstep.node.backup.S3Client;
 import io.lockstep.node.backup.S3Store;
 import io.lockstep.node.integrity.BackupChainVerifier;
 import io.lockstep.node.integrity.EventChainScanner;
+import io.lockstep.node.integrity.HistoryFetcher;
+import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.RecordedSegment;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
@@ -21,6 +24,7 @@ import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import io.lockstep.util.UncheckedIo;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,8 +53,10 @@ class IncrementalBackupTest
     private static final long SEGMENT_LENGTH = 64 << 20;
     private static final String BUCKET = "s3://backups/venue";
 
+    private final TailOptions whole = new TailOptions();
     @TempDir
     private Path dir;
+    private Path archive;
     private TestCluster cluster;
     private TestClient client;
     private TestTrading trading;
@@ -58,9 +64,14 @@ class IncrementalBackupTest
     private int orderCount;
 
     @BeforeEach
-    void start()
+    void start() throws IOException
     {
-        cluster = TestCluster.launch(1);
+        cluster = TestCluster.prepare(1);
+        archive = Files.createDirectory(cluster.dataDir(0).resolveSibling("event-archive"));
+        Files.createFile(archive.resolve(EventArchive.MARKER));
+        cluster.archiveEventsIn(archive);
+        cluster.start(0);
+        cluster.awaitReady();
         connect();
         trading.setUp();
     }
@@ -213,17 +224,61 @@ class IncrementalBackupTest
 
             for (final String location : List.of(second, BUCKET))
             {
-                BackupReader.fetch(location, dir.resolve("fetched"), s3.environment(TestS3Server.SECRET));
+                BackupReader.fetch(location, dir.resolve("fetched"), whole, s3.environment(TestS3Server.SECRET));
                 assertWhole(dir.resolve("fetched"));
             }
+            awaitArchive(2);
+            s3.takeCalls();
+            BackupReader.fetch(
+                BUCKET, dir.resolve("tail"), new TailOptions(false, archive), s3.environment(TestS3Server.SECRET));
+            assertEquals(List.of(), s3.takeCalls().stream().filter((call) -> call.contains("/events/")).toList());
             assertRestores(dir.resolve("fetched"));
+            restore(dir.resolve("tail"));
+            awaitAllEvents();
         }
+    }
+
+    @Test
+    void shouldRestoreWithoutTheEventsThatTheArchiveHasAndFetchThemFromThere() throws IOException
+    {
+        tradeIntoSegment(1);
+        awaitArchive(1);
+        final Path backup = Path.of(backUp(new FolderStore(dir, false, true), 1, false));
+        final TailOptions tail = new TailOptions(false, archive);
+        final Path first = new EventArchive(archive).files().get(0);
+
+        Files.move(first, dir.resolve("hidden"));
+        assertEquals(HistorySplit.NONE, HistorySplit.of(backup, null, tail, System.out::println));
+        Files.move(dir.resolve("hidden"), first);
+        final long snapshot = HistoryFetcher.snapshotLogPosition(backup);
+        assertEquals(HistorySplit.NONE, HistorySplit.of(backup, new LogPoint(snapshot, 0, 0), tail, (line) -> {}));
+        assertTrue(HistorySplit.of(backup, new LogPoint(snapshot + 1, 0, 0), tail, (line) -> {}).isArchived());
+
+        final Path prepared = dir.resolve("prepared");
+        BackupPreparer.prepare(backup, prepared, null, tail, System.out::println);
+        assertEquals(1, segments(prepared).size());
+        IoUtil.delete(backup.toFile(), false);
+        restore(prepared);
+        awaitAllEvents();
+    }
+
+    private void awaitArchive(final int segmentCount)
+    {
+        Await.until("the archive's files", () -> UncheckedIo.get(() -> new EventArchive(archive).files()).size() >=
+            segmentCount * SEGMENT_LENGTH / EventStream.TERM_LENGTH);
+    }
+
+    private void awaitAllEvents() throws DamagedFileException
+    {
+        Await.until("the older events", () -> 0 == cluster.firstEventPosition(0));
+        cluster.stop(0);
+        assertWhole(cluster.dataDir(0));
     }
 
     private void assertFetchFails(final TestS3Server s3, final String location, final String secret, final String words)
     {
         final String message = assertThrows(IOException.class,
-            () -> BackupReader.fetch(location, dir.resolve("fetched"), s3.environment(secret))).getMessage();
+            () -> BackupReader.fetch(location, dir.resolve("fetched"), whole, s3.environment(secret))).getMessage();
         assertTrue(message.contains(words), message);
         assertFalse(Files.exists(dir.resolve("fetched")));
     }

@@ -13,6 +13,7 @@ import io.lockstep.node.DetachedArchive;
 import io.lockstep.node.NodeBackup;
 import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.PeerHttpClient;
+import io.lockstep.node.TailOptions;
 import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.StorageContext;
@@ -196,7 +197,7 @@ class PartialCopyTest
         final Path backup = dir.resolve("backup");
         final Path prepared = dir.resolve("prepared");
         NodeBackup.run(cluster.node(0).configuration(), backup);
-        BackupPreparer.prepare(backup, prepared, null, true, System.out::println);
+        BackupPreparer.prepare(backup, prepared, null, new TailOptions(true, null), System.out::println);
         assertEquals(1, RecordedSegment.list(prepared.resolve("archive"), EventStream.STREAM_ID).size());
 
         Files.move(backup, dir.resolve("elsewhere"));

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -185,9 +187,14 @@ public final class S3Store implements BackupStore
      *
      * @param name null for the newest.
      * @param target appears when it is complete. An earlier download there is replaced, unless it is the same.
+     * @param trimmer gets the folder without its older events, and returns which of those are not needed.
      * @throws DamagedFileException naming an object that is missing or damaged.
      */
-    public void fetch(final String name, final Path target, final Consumer<String> progress) throws IOException
+    public void fetch(
+        final String name,
+        final Path target,
+        final Consumer<String> progress,
+        final Function<Path, Predicate<Path>> trimmer) throws IOException
     {
         final List<String> names = backups(s3.list(), MANIFEST);
         if (null == name ? names.isEmpty() : !names.contains(name))
@@ -208,7 +215,7 @@ public final class S3Store implements BackupStore
             cleanUp(false);
             DurableFiles.write(backup.resolve("source"), source);
         }
-        fetchFiles(chosen, progress);
+        fetchFiles(chosen, progress, trimmer);
         // Without its mark, a half-deleted download is not taken for a complete one.
         Files.deleteIfExists(target.resolve("source"));
         IoUtil.delete(target.toFile(), false);
@@ -222,13 +229,17 @@ public final class S3Store implements BackupStore
         return Files.exists(mark) && source.equals(UncheckedIo.get(() -> Files.readString(mark)));
     }
 
-    private void fetchFiles(final String name, final Consumer<String> progress) throws IOException
+    private void fetchFiles(
+        final String name, final Consumer<String> progress, final Function<Path, Predicate<Path>> trimmer)
+        throws IOException
     {
         final Map<String, EventSegment> segments = manifest(name).segments();
         if (!s3.get(name + DATA, transfer) || !ZipFiles.unpack(transfer, backup))
         {
             throw new DamagedFileException(s3.location() + "/" + name + DATA + " is missing or damaged");
         }
+        final Predicate<Path> isLeftOut = trimmer.apply(backup);
+        segments.keySet().removeIf((file) -> isLeftOut.test(Path.of(file)));
         int count = 0;
         for (final Map.Entry<String, EventSegment> each : segments.entrySet())
         {

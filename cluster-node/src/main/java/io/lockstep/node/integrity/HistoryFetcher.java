@@ -3,10 +3,12 @@ package io.lockstep.node.integrity;
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.aeronpatch.CatalogImage;
 import io.lockstep.aeronpatch.DamagedFileException;
+import io.lockstep.aeronpatch.RecordingLogImage;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.util.StoppableLoop;
 import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
@@ -38,6 +40,7 @@ public final class HistoryFetcher extends StoppableLoop
     private final Retention retention;
     private final HistoryMarker marker;
     private final SegmentDownloader downloader;
+    private EventArchive eventArchive;
     private String lastFailure;
     private volatile boolean isAdvancing;
 
@@ -65,6 +68,13 @@ public final class HistoryFetcher extends StoppableLoop
             isAdvancing ? Math.max(0, UncheckedIo.get(this::events).startPosition() - wanted()) : 0);
     }
 
+    /** Tells the fetcher, before it starts, of the event archive; null for none. It is the last source. */
+    public HistoryFetcher withArchive(final Path dir)
+    {
+        eventArchive = null == dir ? null : new EventArchive(dir);
+        return this;
+    }
+
     /** Whether segments are arriving. A purge would undo that. A fetch that is stuck must not stop the purge. */
     public boolean isAdvancing()
     {
@@ -78,6 +88,13 @@ public final class HistoryFetcher extends StoppableLoop
         final SnapshotVerifier verifier = new SnapshotVerifier(metadata.catalog());
         return metadata.recordingLog().snapshots().stream().limit(1).anyMatch(verifier::isIntact) ?
             verifier.eventPosition() : 0;
+    }
+
+    /** The log position of a directory's newest snapshot; 0 if it has none. */
+    public static long snapshotLogPosition(final Path dataDir) throws IOException
+    {
+        return MetadataFiles.read(dataDir, null).recordingLog().snapshots().stream()
+            .mapToLong(RecordingLogImage.Snapshot::logPosition).max().orElse(0);
     }
 
     @Override
@@ -130,9 +147,9 @@ public final class HistoryFetcher extends StoppableLoop
         }
 
         status.onMissingHistory(start - wanted);
-        if (!downloader.download(events, Math.max(base, wanted), sources()))
+        if (!downloader.download(events, Math.max(base, wanted), sources(events)))
         {
-            throw new IOException("no running node has those before position " + start + ". If a backup has them, " +
+            throw new IOException("no running node or event archive has those before position " + start + ". If a backup has them, " +
                 "run: ln -s FOLDER " + storage.dataDir().resolve(FrameRepairer.EXTRA_SOURCE) +
                 ". To go on without them, delete " + marker.file());
         }
@@ -152,13 +169,17 @@ public final class HistoryFetcher extends StoppableLoop
     }
 
     /** The folder that was restored has the events up to the restore, if this host can read it. */
-    private List<FrameSource> sources()
+    private List<FrameSource> sources(final StoredRecording events)
     {
         final List<FrameSource> sources = new ArrayList<>(FrameRepairer.withExtra(storage.dataDir(), peers));
         RestoreManifest.read(storage.dataDir())
             .filter((restore) -> !restore.backup().isEmpty() && Files.isDirectory(Path.of(restore.backup())))
             .ifPresent((restore) -> sources.add(
             new FolderFrameSource(Path.of(restore.backup()), (segment) -> {}, restore.lastCommonEventPosition())));
+        if (null != eventArchive)
+        {
+            sources.add(new ArchiveFrameSource(eventArchive, events));
+        }
         return sources;
     }
 

@@ -2,11 +2,13 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.NodeTool;
+import io.lockstep.node.TailOptions;
 import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.settings.SettingsException;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,8 +38,8 @@ public final class StandbyPromoter implements Callable<Integer>
     @Option(names = "--before", paramLabel = "POSITION", description = "With FOLDER: ends the log before this command.")
     private String point;
 
-    @Option(names = "--tail", description = "With FOLDER: leaves the events before the snapshot out.")
-    private boolean isTail;
+    @Mixin
+    private TailOptions tail;
 
     private StandbyPromoter()
     {
@@ -60,7 +62,7 @@ public final class StandbyPromoter implements Callable<Integer>
         else
         {
             promoteInto(StandbyConfiguration.read(config), into, null == point ? null : LogPoint.parse(point),
-                isTail, System.out::println);
+                tail, System.out::println);
         }
         return 0;
     }
@@ -75,11 +77,11 @@ public final class StandbyPromoter implements Callable<Integer>
         final StandbyConfiguration configuration, final Path target, final LogPoint before,
         final Consumer<String> progress) throws IOException
     {
-        promoteInto(configuration, target, before, false, progress);
+        promoteInto(configuration, target, before, new TailOptions(), progress);
     }
 
     private static void promoteInto(
-        final StandbyConfiguration configuration, final Path target, final LogPoint before, final boolean isTail,
+        final StandbyConfiguration configuration, final Path target, final LogPoint before, final TailOptions tail,
         final Consumer<String> progress) throws IOException
     {
         final StandbyFolder folder = new StandbyFolder(configuration.dataDir());
@@ -97,7 +99,7 @@ public final class StandbyPromoter implements Callable<Integer>
             throw new SettingsException(target + " must be new, and in a writable directory");
         }
         folder.markSuccessor(
-            BackupPreparer.prepare(promote(configuration, progress), target, before, isTail, progress).id());
+            BackupPreparer.prepare(promote(configuration, progress), target, before, tail, progress).id());
     }
 
     /**

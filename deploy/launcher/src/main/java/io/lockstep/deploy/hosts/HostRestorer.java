@@ -10,11 +10,13 @@ import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.deploy.restore.GatewayModelMover;
 import io.lockstep.deploy.restore.JournalFiles;
 import io.lockstep.deploy.restore.SetAsideFolder;
+import io.lockstep.deploy.restore.TailPolicy;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.settings.ChangedDefault;
 import io.lockstep.status.NodeStatus;
 
 import java.io.File;
@@ -148,9 +150,20 @@ public final class HostRestorer
         progress.say("  lockstep restore " + target + " --host " + own.get(Role.STANDBY).host() + " --dir DIR");
     }
 
-    private static Object[] withPoint(final LogPoint before, final Object... command)
+    private Object[] withPoint(final LogPoint before, final Object... command)
     {
-        return null == before ? command : Stream.concat(Stream.of(command), Stream.of("--before", before)).toArray();
+        return Stream.of(Stream.of(command), tailOptions().stream(),
+            null == before ? Stream.empty() : Stream.of("--before", before)).flatMap((words) -> words).toArray();
+    }
+
+    /** As {@link TailPolicy#options}, for this host's cluster. */
+    public List<String> tailOptions()
+    {
+        final ChangedDefault key = ChangedDefault.BACKGROUND_HISTORY;
+        return TailPolicy.options(ClusterDescription.in(host.settingsDir())
+            .filter((cluster) -> Boolean.parseBoolean(
+                cluster.overrides(Role.NODE).getOrDefault(key.key(), cluster.defaults().valueOf(key))))
+            .flatMap((cluster) -> cluster.destination(ClusterDescription.EVENT_ARCHIVE)).map(Path::of).orElse(null));
     }
 
     /** Prints the commands for the other hosts. */

@@ -69,14 +69,16 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
     private boolean check(final Instance instance, final LocalExchange exchange, final Progress progress)
     {
         final List<String> nodes = List.of(Instance.node(0), Instance.node(1), Instance.node(2));
-        final Path backup = RemoteBackups.isRemote(folder) ? RemoteBackups.fetch(folder, instance.dir()) : folder;
+        final Path backup =
+            RemoteBackups.isRemote(folder) ? RemoteBackups.fetch(folder, instance.dir(), List.of()) : folder;
         if (0 != Foreground.attached("drill", ToolCommandFactory.node(
             SourceTree.find(), RemoteBackups.READER, List.of("check", backup.toAbsolutePath().toString()))))
         {
             throw new CommandFailure(folder + " is damaged. Other backups may share the damaged file, so take a new " +
                 "one with: backup --keep N --recheck");
         }
-        final PreparedBackup prepared = RestoreCommand.prepare(SourceTree.find(), backup, instance.prepared(), null);
+        final PreparedBackup prepared =
+            RestoreCommand.prepare(SourceTree.find(), backup, instance.prepared(), null, List.of());
         nodes.forEach((node) -> prepared.copyTo(instance.data(node), progress::say));
         exchange.up(Set.copyOf(nodes));
         progress.say("the nodes are restored up to eventSeq " + prepared.manifest().lastCommonEventSeq());

@@ -23,6 +23,7 @@ import io.lockstep.deploy.restore.GatewayModelMover;
 import io.lockstep.deploy.restore.NodeInstaller;
 import io.lockstep.deploy.restore.ProcessProperties;
 import io.lockstep.deploy.restore.SetAsideFolder;
+import io.lockstep.deploy.restore.TailPolicy;
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
@@ -140,7 +141,7 @@ public final class LocalRestore
             return PreparedBackup.open(instance.prepared());
         }
         discardPrepared();
-        return RestoreCommand.prepare(sources, backup, instance.prepared(), before);
+        return RestoreCommand.prepare(sources, backup, instance.prepared(), before, TailPolicy.of(instance));
     }
 
     /** The manifest goes first, so that a half-deleted folder does not count as prepared. */

@@ -63,7 +63,7 @@ public final class PromoteCommand extends InstanceCommand
             throw usageError("--dir: cannot be used with --standby");
         }
         final Progress progress = new Progress(System.out);
-        final boolean isTail = options.isTail(into);
+        final List<String> tail = options.tail(into);
         int exitCode = 0;
         if (null == standby && HostRestorer.isMeant(instance()))
         {
@@ -75,7 +75,7 @@ public final class PromoteCommand extends InstanceCommand
         }
         else
         {
-            runPromoter(options.before(), isTail, standby, into);
+            runPromoter(options.before(), tail, standby, into);
             options.advise(progress,
                 "promoted. Leave the standby running. Next: copy " + into + " to each new machine, and run " +
                 "for each node: " + LauncherScript.command() + " restore " + ShellQuoter.of(into.toString()) +
@@ -98,7 +98,7 @@ public final class PromoteCommand extends InstanceCommand
         final SourceTree sources = SourceTree.find();
         final Path replica = InstanceLock.whileHeld(instance, () ->
         {
-            runPromoter(null, false, new ExchangeParts(sources, instance).writeStandbyConfig());
+            runPromoter(null, List.of(), new ExchangeParts(sources, instance).writeStandbyConfig());
             new LocalExchange(sources, instance, progress, new SbeGenesis()).stopStandby();
             final Path promoted = instance.data(Instance.PROMOTED_PREFIX + System.currentTimeMillis());
             DurableFiles.move(instance.data(Instance.STANDBY), promoted);
@@ -109,10 +109,10 @@ public final class PromoteCommand extends InstanceCommand
         return new LocalRestore(sources, instance, progress).run(replica, before, List.of(), false);
     }
 
-    private static void runPromoter(final LogPoint before, final boolean isTail, final Path... arguments)
+    private static void runPromoter(final LogPoint before, final List<String> tail, final Path... arguments)
     {
         final List<String> command = ToolCommandFactory.node(SourceTree.find(),
-            "io.lockstep.node.standby.StandbyPromoter", RestoreOptions.toolArguments(before, isTail, arguments));
+            "io.lockstep.node.standby.StandbyPromoter", RestoreOptions.toolArguments(before, tail, arguments));
         if (0 != Foreground.attached("promote", command))
         {
             throw new CommandFailure("the promotion did not finish; remove the cause, and run this command again");

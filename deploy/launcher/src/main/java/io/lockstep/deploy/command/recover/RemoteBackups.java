@@ -8,6 +8,7 @@ import io.lockstep.deploy.process.Foreground;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Turns a backup in an S3 store into a local folder, for the commands that read one. */
 final class RemoteBackups
@@ -25,12 +26,13 @@ final class RemoteBackups
     }
 
     /** Downloads into a subfolder that is named after the location, so a repeated command finds its earlier work. */
-    static Path fetch(final Path location, final Path parent)
+    static Path fetch(final Path location, final Path parent, final List<String> tail)
     {
         final Path target = parent.toAbsolutePath()
-            .resolve("fetched-" + location.subpath(1, location.getNameCount()).toString().replace('/', '_'));
-        final List<String> command = ToolCommandFactory.node(
-            SourceTree.find(), READER, List.of("fetch", location.toString(), target.toString()));
+            .resolve((tail.isEmpty() ? "fetched-" : "fetched-tail-") +
+                location.subpath(1, location.getNameCount()).toString().replace('/', '_'));
+        final List<String> command = ToolCommandFactory.node(SourceTree.find(), READER,
+            Stream.concat(Stream.of("fetch", location.toString(), target.toString()), tail.stream()).toList());
         if (0 != Foreground.attached(
             "fetch", HostDeployment.needsServiceUser(target) ? HostDeployment.asService(command) : command))
         {

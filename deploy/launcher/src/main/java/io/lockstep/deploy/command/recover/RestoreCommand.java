@@ -18,6 +18,7 @@ import io.lockstep.deploy.process.UsageFailure;
 import io.lockstep.deploy.restore.GatewayModelMover;
 import io.lockstep.deploy.restore.NodeInstaller;
 import io.lockstep.deploy.restore.ProcessProperties;
+import io.lockstep.deploy.restore.TailPolicy;
 import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
@@ -121,16 +122,11 @@ public final class RestoreCommand extends InstanceCommand
     private Path folder;
 
     /** Writes a closed copy of a backup into a new directory. */
-    static PreparedBackup prepare(final SourceTree sources, final Path backup, final Path target, final LogPoint before)
-    {
-        return prepare(sources, backup, target, before, false);
-    }
-
-    private static PreparedBackup prepare(
-        final SourceTree sources, final Path backup, final Path target, final LogPoint before, final boolean isTail)
+    static PreparedBackup prepare(
+        final SourceTree sources, final Path backup, final Path target, final LogPoint before, final List<String> tail)
     {
         final List<String> command = ToolCommandFactory.node(
-            sources, "io.lockstep.node.BackupPreparer", RestoreOptions.toolArguments(before, isTail, backup, target));
+            sources, "io.lockstep.node.BackupPreparer", RestoreOptions.toolArguments(before, tail, backup, target));
         if (0 != Foreground.attached("restore", command))
         {
             throw new CommandFailure("the backup was not prepared, and no data has changed");
@@ -146,7 +142,7 @@ public final class RestoreCommand extends InstanceCommand
         requireAtMostOne("--review", "--into", "--node", "--bridge", "--gateway");
         requireAtMostOne("--before", "--node", "--bridge", "--gateway", "--id");
         requireAtMostOne("--old-data", "--into", "--node", "--gateway");
-        final boolean isTail = options.isTail(into);
+        final List<String> tail = options.tail(into);
         final boolean isWhole = Stream.of(into, node, bridge, gateway).allMatch(Objects::isNull);
         final boolean isHost = isWhole && HostRestorer.isMeant(instance());
         require(null == id != (null == folder), null == id ? "FOLDER: is missing" : "--id: cannot be used with FOLDER");
@@ -164,7 +160,7 @@ public final class RestoreCommand extends InstanceCommand
             (null == id ? ClusterRestorer.UNTIL : "--id") + ": is for a host with a bundle");
         if (RemoteBackups.isRemote(folder))
         {
-            fetch(isHost, progress);
+            fetch(isHost, tail, progress);
         }
         final boolean isPiped = isHost && Path.of("-").equals(folder);
         require(null == folder || isPiped || Files.isDirectory(folder), "FOLDER: " + folder + " is not a directory");
@@ -178,7 +174,7 @@ public final class RestoreCommand extends InstanceCommand
         if (null != into)
         {
             final RestoreManifest manifest =
-                prepare(SourceTree.find(), folder, into, options.before(), isTail).manifest();
+                prepare(SourceTree.find(), folder, into, options.before(), tail).manifest();
             options.advise(progress,
                 "prepared restore " + manifest.id() + ". Next: copy " + into + " to each machine. Stop the " +
                 "gateways and feeds, then the bridges, then the nodes. Run for each node: " + step(into, "--node"));
@@ -203,15 +199,16 @@ public final class RestoreCommand extends InstanceCommand
         return 0;
     }
 
-    private void fetch(final boolean isHost, final Progress progress)
+    private void fetch(final boolean isHost, final List<String> tail, final Progress progress)
     {
         require(Stream.of(node, bridge, gateway).allMatch(Objects::isNull),
             "FOLDER: is not prepared; do that once with --into");
         final Path parent;
+        List<String> trimming = tail;
         if (isHost)
         {
             // This creates the folder on a new host.
-            HostRestorer.ofThisHost(progress);
+            trimming = HostRestorer.ofThisHost(progress).tailOptions();
             parent = Path.of(Placement.DATA);
         }
         else if (null == into)
@@ -219,12 +216,13 @@ public final class RestoreCommand extends InstanceCommand
             // Fails unless the instance exists.
             instance().settings();
             parent = instance().dir();
+            trimming = TailPolicy.of(instance());
         }
         else
         {
             parent = into.toAbsolutePath().getParent();
         }
-        folder = RemoteBackups.fetch(folder, parent);
+        folder = RemoteBackups.fetch(folder, parent, null == options.before() ? trimming : List.of());
         progress.say("delete " + folder + " once the exchange is open, and the nodes have all older events");
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.deploy.command.recover;
 
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.UsageFailure;
+import io.lockstep.deploy.restore.TailPolicy;
 import io.lockstep.restore.LogPoint;
 import io.lockstep.settings.SettingsException;
 import picocli.CommandLine.Option;
@@ -22,6 +23,11 @@ final class RestoreOptions
         description = "With --into: leave out the events before the snapshot. The nodes fetch them in the background.")
     private boolean isTail;
 
+    @Option(names = "--event-archive", paramLabel = "DIR",
+        description = "With --into: as --tail, but only if this archive has those events. The defaults of 0.8 " +
+            "imply it for a whole exchange.")
+    private Path eventArchive;
+
     /** Set by the command of a whole host, which takes the next step itself. */
     @Option(names = "--no-advice", hidden = true)
     private boolean hasNoAdvice;
@@ -39,14 +45,18 @@ final class RestoreOptions
         }
     }
 
-    /** @param into the value of that option, or null. */
-    boolean isTail(final Path into)
+    /**
+     * The options that tell a node's tool when to leave out older events.
+     *
+     * @param into the value of that option, or null.
+     */
+    List<String> tail(final Path into)
     {
-        if (isTail && (null == into || null != before))
+        if (null == into && (isTail || null != eventArchive))
         {
-            throw new UsageFailure(null == into ? "--tail: requires --into" : "--tail: cannot be used with --before");
+            throw new UsageFailure((isTail ? "--tail" : "--event-archive") + ": requires --into");
         }
-        return isTail;
+        return isTail ? List.of("--tail") : TailPolicy.options(eventArchive);
     }
 
     /** The option as a user types it, after a space; empty for null. */
@@ -56,10 +66,10 @@ final class RestoreOptions
     }
 
     /** The arguments of a node's tool. */
-    static List<String> toolArguments(final LogPoint before, final boolean isTail, final Path... paths)
+    static List<String> toolArguments(final LogPoint before, final List<String> tail, final Path... paths)
     {
         final Stream<String> options =
-            isTail ? Stream.of("--tail") : Stream.ofNullable(before).map((it) -> "--before=" + it);
+            Stream.concat(tail.stream(), Stream.ofNullable(before).map((it) -> "--before=" + it));
         return Stream.concat(options, Stream.of(paths).map(Path::toString)).toList();
     }
 
