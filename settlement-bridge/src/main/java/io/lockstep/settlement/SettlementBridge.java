@@ -130,7 +130,7 @@ public final class SettlementBridge implements AutoCloseable
         return new SinkRunner(sink, status, journal, source, new SinkCommands(configuration.journalDir(), sink.name()),
             tail::journalDamaged, configuration.batchMaxEvents())
             .recordedLosses(new LossRecords(configuration.lossDir())::covers)
-            .recordedForks(() -> ForkReader.newest(configuration));
+            .recordedForks(() -> ForkReader.newest(new LossRecords(configuration.lossDir()), source));
     }
 
     /** Infers from the ack sender's cluster session whether the cluster has a leader. */

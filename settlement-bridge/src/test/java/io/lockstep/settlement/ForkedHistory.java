@@ -45,6 +45,7 @@ public record ForkedHistory(List<SettlementEvent> lost, List<SettlementEvent> ke
             .mapToLong((event) -> keys.wrap(event.bytes()).orderId(0)).max().orElse(0);
 
         return new ForkedHistory(lost, kept, new Fork(SinkPosition.after(lost.get(sharedSeq - 1)),
+            new EventView().wrap(lost.get(sharedSeq - 1).buffer(), 0).header().clusterTimeNs(),
             highestOrderId, (position) -> lost.stream().skip(sharedSeq).map(SinkPosition::after).anyMatch(
             position::equals), (handler) -> lost.stream().skip(sharedSeq).forEach(handler),
             (handler) -> snapshot.forEach((record) -> handler.accept(new UnsafeBuffer(record), 0))));

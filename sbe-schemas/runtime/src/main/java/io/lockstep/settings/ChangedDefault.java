@@ -45,10 +45,13 @@ public enum ChangedDefault
         "a backlog can take almost all of the journal's disk",
         "After a restore, the record of lost changes needs another source for evicted events. " +
         "Release 0.7.0 rejects the key"),
-    KAFKA_REALIGN("kafka.realign.from", "bridge", V0_8, "first", "fork",
-        "after a restore, new records wait until the topics have all events again",
+    REALIGN("realign.from", "bridge", V0_8, "first", "fork",
+        "after a restore, the topics and the wide tables are refilled from the first event",
         "Each consumer must accept topics that [begin at the fork](recovery.md#the-stores). " +
         "Release 0.7.0 rejects the key, and such topics"),
+    CURRENT_FIRST("cql.fill.current.first", "bridge", V0_8, "false", "true",
+        "an empty or rebuilt CQL store gets current balances and new trades last",
+        "Until the fill arrives, such a balance has an old `event_seq`, or none. Release 0.7.0 rejects the key"),
     PAYOUT_FENCE("fence.payouts", "standby", V0_7, "false", "true",
         "without the payout fence, two sites can both pay a withdrawal",
         "A standby that has a copy already needs `admin set-fence`. Withdrawals then stop while it is down"),

@@ -12,6 +12,7 @@ import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -94,6 +95,7 @@ public final class CqlSink implements EventSink
     private SinkPosition synced;
     private long storedSyncedSeq;
     private UnsyncedEventRewriter rewriter;
+    private CurrentStateWriter current;
     private long openedSeq;
     /** The last event whose trade and balances are acknowledged. */
     private volatile Mark appended;
@@ -188,7 +190,9 @@ public final class CqlSink implements EventSink
     {
         if (null != session)
         {
-            return StoreProgress.furthest(session, configuration.cqlKeyspace());
+            // The fill need not wait for the current trades' position, because it proves that when it arrives.
+            return StoreProgress.furthest(
+                session, configuration.cqlKeyspace(), (id) -> !CurrentStateWriter.isOwnRow(id));
         }
         try (CqlSession own = CqlSessions.open(configuration))
         {
@@ -291,6 +295,11 @@ public final class CqlSink implements EventSink
             configuration.batchMaxEvents(), this::newRewriteTarget);
         rewriter.onStored(appended.eventSeq());
         rewriter.start();
+        current = new CurrentStateWriter(store, progress, fence::renew, () -> appended.eventSeq());
+        if (null != feed && configuration.fillsCurrentStateFirst() && current.isDue())
+        {
+            current.start();
+        }
     }
 
     private void startProjections(final StoreProgress progress) throws InterruptedException
@@ -459,6 +468,7 @@ public final class CqlSink implements EventSink
         {
             main.requireSound();
             requireChain(batch.get(0));
+            current.requireSameHistory(batch);
             final SettlementEvent last = batch.get(batch.size() - 1);
             tables.onSending(last.eventSeq());
             store(trades.map(batch, store.hasBalancesWithTrades()), RowBatch.timeOfLast(batch));
@@ -580,9 +590,11 @@ public final class CqlSink implements EventSink
     }
 
     @Override
-    public boolean undoes(final Callable<Boolean> hasFirstEvent)
+    public boolean undoes(final Callable<Boolean> hasFirstEvent) throws Exception
     {
-        return CqlUndoer.supports(configuration);
+        // An undo of the order tables cannot give a reused client id back to a closed order.
+        return configuration.cqlOmittedGroups().contains(TableGroup.ORDERS) || configuration.isRealignedAtFork() ||
+            !hasFirstEvent.call();
     }
 
     @Override
@@ -747,7 +759,8 @@ public final class CqlSink implements EventSink
         {
             main.close();
         }
-        CloseHelper.closeAll(projections, rewriter);
+        CloseHelper.closeAll(projections, rewriter, current);
+        current = null;
         projections = null;
         rewriter = null;
         if (null != tables)

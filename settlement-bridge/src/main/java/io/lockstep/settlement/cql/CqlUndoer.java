@@ -75,15 +75,12 @@ final class CqlUndoer implements RowUndoer.Target
         runner = new StatementRunner(session, status, configuration.cqlMaxInFlight(), nodes::poll);
     }
 
-    /** The order tables overwrite cells that no other row keeps, such as the former order of a client id. */
-    static boolean supports(final SettlementConfiguration configuration)
-    {
-        return !configuration.cqlOmittedGroups().contains(TableGroup.COMPACT) &&
-            configuration.cqlOmittedGroups().contains(TableGroup.ORDERS);
-    }
-
     void run(final EventFeed feed, final SettlementEvent next) throws Exception
     {
+        if (1 != configuration.cqlRanges())
+        {
+            throw new UndoRejectedException("the store has shards");
+        }
         final long furthestSeq = StoreProgress.furthest(session, keyspace).eventSeq();
         if (0 == furthestSeq || !CqlSchema.exists(session, configuration))
         {
@@ -95,7 +92,7 @@ final class CqlUndoer implements RowUndoer.Target
         final SinkPosition synced = store.progress().onDisk();
         final List<Row> positions = coverageAtFork();
         final List<BatchableStatement<?>> batch = new ArrayList<>();
-        planProgress(positions, batch);
+        planProgress(positions, batch, synced);
         if (select("event_seq", "skipped_events").stream()
             .anyMatch((row) -> row.getLong(0) > Math.min(synced.eventSeq(), fork.sharedSeq())))
         {
@@ -105,7 +102,7 @@ final class CqlUndoer implements RowUndoer.Target
 
         final RowUndoer undoer = new RowUndoer(fork, store.newReader(), groups);
         final WriteTimestamps.Stamp stamp = undoer.plan(furthestSeq, next, timestamps);
-        ageSeconds = Math.max(0, Duration.between(undoer.forkTime(), Instant.now()).toSeconds());
+        ageSeconds = Math.max(0, Duration.between(RowBatch.timeOf(fork.sharedTimeNs()), Instant.now()).toSeconds());
         CqlSchema.addFork(session, keyspace, stamp);
         undoer.apply(stamp, this);
         awaitFsync(store.syncDelayNs());
@@ -150,12 +147,21 @@ final class CqlUndoer implements RowUndoer.Target
     }
 
     /** A group without rows of its own resumes from "synced", and so does "main" without the nodes' fingerprint. */
-    private void planProgress(final List<Row> positions, final List<BatchableStatement<?>> deletions)
+    private void planProgress(
+        final List<Row> positions, final List<BatchableStatement<?>> deletions, final SinkPosition synced)
     {
-        final Set<String> ids = new HashSet<>(List.of(CqlSink.MAIN, CqlSink.SYNCED, CompactLayout.PROGRESS_ID));
+        final Set<String> ids = new HashSet<>(List.of(CqlSink.MAIN, CqlSink.SYNCED));
+        if (groups.contains(TableGroup.COMPACT))
+        {
+            ids.add(CompactLayout.PROGRESS_ID);
+        }
         for (final var row : select("id, event_seq, WRITETIME(event_seq), nodes", "settlement_progress"))
         {
             final String id = row.getString(0);
+            if (CurrentStateWriter.isOwnRow(id) && row.getLong(1) > synced.eventSeq())
+            {
+                throw new UndoRejectedException("the store is still being filled");
+            }
             if (Arrays.stream(TableGroup.values()).anyMatch((group) -> id.startsWith(GroupPhase.rowId(group))))
             {
                 if (!row.getString(3).startsWith(GroupPhase.Kind.LEVEL.name()) || row.getLong(1) > fork.sharedSeq())
@@ -197,7 +203,7 @@ final class CqlUndoer implements RowUndoer.Target
                     batch.add(next(cursor, ++lastSeq));
                 }
                 final List<Row> rows = new ArrayList<>(mapper.map(batch, wholeAfter));
-                rows.addAll(pages.map(batch, Instant.MIN));
+                rows.addAll(groups.contains(TableGroup.COMPACT) ? pages.map(batch, Instant.MIN) : List.of());
                 store.statements().send(rows, RowBatch.timeOfLast(batch), Instant.now(), runner::send);
                 runner.await();
                 status.retrying("undoing: written up to event " + lastSeq + " of " + fork.sharedSeq());

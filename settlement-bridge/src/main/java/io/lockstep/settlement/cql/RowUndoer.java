@@ -3,31 +3,28 @@ package io.lockstep.settlement.cql;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.projection.compact.CompactLayout;
-import io.lockstep.projection.compact.CompactRow;
 import io.lockstep.sbe.event.ClosureChangedDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
 import io.lockstep.settlement.sink.Fork;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.sink.UndoRejectedException;
 import io.lockstep.settlement.source.SettlementEvent;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
- * Takes a lost history out of the rows of the compact layout. The store must have all events up to the fork. The work
+ * Takes a lost history out of the rows. The store must have all events up to the fork. The work
  * depends on the lost events and on the rows that they have changed.
  * <p>
  * {@link #plan} only reads. {@link #apply} may stop anywhere: a new instance then finishes the undo, because plans rest
@@ -55,7 +52,7 @@ final class RowUndoer
     private final EventView view = new EventView();
     private Mark lastLost;
     private long lastTradeId;
-    private Instant forkTime;
+    private long firstTradeId;
 
     /** @param groups those that the store has. */
     RowUndoer(final Fork fork, final RowReader store, final Set<TableGroup> groups)
@@ -75,8 +72,10 @@ final class RowUndoer
     {
         final StateRestorer state = new StateRestorer(fork, plan);
         final StatisticsRestorer statistics = new StatisticsRestorer(store, plan, fork.sharedSeq());
-        final PageRestorer pages = new PageRestorer(fork, store, plan);
-        final RowMapper records = mapper(EnumSet.of(TableGroup.RECORDS));
+        final Optional<PageRestorer> pages =
+            groups.contains(TableGroup.COMPACT) ? Optional.of(new PageRestorer(fork, store, plan)) : Optional.empty();
+        final OrderRestorer orders = new OrderRestorer(fork, store, plan);
+        final RowMapper history = mapper(EnumSet.of(TableGroup.RECORDS, TableGroup.ORDERS));
         final Set<RowKey> buckets = new HashSet<>();
         final boolean isClosure = ClosureChangedDecoder.TEMPLATE_ID == view.wrap(next.buffer(), 0).templateId();
         lastTradeId = isClosure ? view.closure().lastTradeId() : 0;
@@ -85,25 +84,24 @@ final class RowUndoer
             batch.forEach(this::noteLost);
             state.onLost(batch);
             statistics.onLost(batch);
-            pages.onLost(batch);
-            records.map(batch).stream().filter(this::isBucketOfFork).forEach((row) -> buckets.add(row.key()));
+            pages.ifPresent((it) -> it.onLost(batch));
+            final List<Row> rows = history.map(batch);
+            orders.onLost(groups.contains(TableGroup.ORDERS) ? batch : List.of(), rows);
+            rows.stream().filter(this::isBucketOfFork).forEach((row) -> buckets.add(row.key()));
         });
         requireKnown(furthestSeq);
 
-        final List<SettlementEvent> last = shared(pages.block(CompactLayout.blockOf(fork.sharedSeq())));
-        forkTime = RowBatch.timeOfLast(last);
-        if (statistics.needsLastMinute())
-        {
-            readLastMinute(pages, statistics);
-        }
+        final Instant forkTime = RowBatch.timeOf(fork.sharedTimeNs());
         state.finish(forkTime);
-        statistics.finish(forkTime);
-        pages.finish();
+        statistics.finish(forkTime, firstTradeId);
+        pages.ifPresent(PageRestorer::finish);
+        orders.finish();
         buckets.stream().filter(this::hasNoSharedRow).forEach(plan.deleted::add);
 
         // Rows are written before the progress that covers them.
-        plan.readLost(List.of(RowKey.of(Table.SETTLED_TRADES, lastTradeId + 1),
-            CompactProjection.keyOf(CompactKey.ofBlock(CompactLayout.blockOf(lastLost.eventSeq() + 1)))));
+        plan.readLost(List.of(RowKey.of(Table.SETTLED_TRADES, lastTradeId + 1)));
+        pages.ifPresent((it) -> plan.readLost(
+            List.of(CompactProjection.keyOf(CompactKey.ofBlock(CompactLayout.blockOf(lastLost.eventSeq() + 1))))));
         requireKnown(plan.newestSeq());
 
         final WriteTimestamps.Stamp stamp = timestamps.next(fork.sharedSeq(), lastLost);
@@ -116,17 +114,13 @@ final class RowUndoer
         return stamp;
     }
 
-    Instant forkTime()
-    {
-        return forkTime;
-    }
-
     private void noteLost(final SettlementEvent event)
     {
         lastLost = Mark.after(event);
         if (TradeDecoder.TEMPLATE_ID == view.wrap(event.buffer(), 0).templateId())
         {
             lastTradeId = view.trade().tradeId();
+            firstTradeId = 0 == firstTradeId ? lastTradeId : firstTradeId;
         }
     }
 
@@ -164,44 +158,23 @@ final class RowUndoer
         }
     }
 
-    private List<SettlementEvent> shared(final CompactRow block)
-    {
-        return block.events().stream().map((bytes) ->
-            new SettlementEvent(view.wrap(new UnsafeBuffer(bytes), 0).header().eventSeq(), 0, 0, 0, bytes))
-            .filter((event) -> event.eventSeq() <= fork.sharedSeq()).toList();
-    }
-
-    /** A missing block ends the search. The candles' count of trades then shows whether it mattered. */
-    private void readLastMinute(final PageRestorer pages, final StatisticsRestorer statistics)
-    {
-        final Instant begin = forkTime.truncatedTo(ChronoUnit.MINUTES);
-        final long lastBlock = CompactLayout.blockOf(fork.sharedSeq());
-        long first = lastBlock;
-        CompactRow block = pages.block(first);
-        while (!RowBatch.timeOf(block.timeNs()).isBefore(begin) && null != (block = pages.block(first - 1)))
-        {
-            first--;
-        }
-        for (long number = first; number <= lastBlock; number++)
-        {
-            statistics.onLastMinute(shared(pages.block(number)).stream()
-                .filter((event) -> !RowBatch.timeOf(Mark.after(event).timeNs()).isBefore(begin)).toList());
-        }
-    }
-
-    /** The buckets of the group records count events. */
+    /** The buckets of market_trades count trades, and those of the group records count events. */
     private boolean isBucketOfFork(final Row row)
     {
-        return Table.FILLED_BUCKETS == row.table() &&
-            UndoPlan.number(row, "bucket") == fork.sharedSeq() / RowMapper.ROWS_PER_BUCKET;
+        if (Table.FILLED_BUCKETS != row.table() || Table.ORDER_HISTORY.cqlName().equals(row.get("of_table")))
+        {
+            return false;
+        }
+        final long id = Table.MARKET_TRADES.cqlName().equals(row.get("of_table")) ? firstTradeId : fork.sharedSeq();
+        return UndoPlan.number(row, "bucket") == id / RowMapper.ROWS_PER_BUCKET;
     }
 
     private boolean hasNoSharedRow(final RowKey bucket)
     {
         final List<Object> values = bucket.values();
         final Table table = Table.valueOf(((String)values.get(0)).toUpperCase(Locale.ROOT));
-
-        return store.read(List.of(RowKey.of(table, values.get(1), values.get(3)))).stream()
+        final Object owner = Table.MARKET_TRADES == table ? (Object)((Long)values.get(1)).intValue() : values.get(1);
+        return store.read(List.of(RowKey.of(table, owner, values.get(3)))).stream()
             .allMatch((row) -> UndoPlan.lastSeqOf(row) > fork.sharedSeq());
     }
 
@@ -218,8 +191,12 @@ final class RowUndoer
         final Projection pages = new CompactProjection(System::currentTimeMillis, store, (eventSeq) -> false, false);
         forEachLost((batch) ->
         {
-            for (final Row row : Stream.concat(rows.map(batch).stream(), pages.map(batch, Instant.MIN).stream())
-                .filter(this::isWhollyLost).toList())
+            final List<Row> all = new ArrayList<>(rows.map(batch));
+            all.addAll(groups.contains(TableGroup.COMPACT) ? pages.map(batch, Instant.MIN) : List.of());
+            // The store may lack the lost order, and the row then still names an earlier one.
+            plan.readLost(all.stream().filter((row) -> Table.ORDERS_BY_CLIENT_ID == row.table()).map(Row::key).toList())
+                .forEach((row) -> delete.accept(row.key()));
+            for (final Row row : all.stream().filter(this::isWhollyLost).toList())
             {
                 if (Table.CLIENT_IDS == row.table())
                 {
@@ -246,6 +223,7 @@ final class RowUndoer
         {
             case EVENT_BLOCKS -> !plan.restored.containsKey(row.key());
             case FILLED_BUCKETS -> !isBucketOfFork(row);
+            case ORDERS, TRAILING_STOPS -> OrderRestorer.isOfLostOrder(row, fork);
             case ORDER_UPDATES -> PageRestorer.isOfLostOrder(row, fork);
             default -> !WriteTimestamps.isNumbered(row.table());
         };

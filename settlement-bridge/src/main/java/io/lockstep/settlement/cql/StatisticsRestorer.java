@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * Plans the undo of the group statistics. Sums lose the lost events that they include. A candle's high and low cannot
@@ -23,6 +24,8 @@ import java.util.Set;
  */
 final class StatisticsRestorer
 {
+    private static final int TRADES_PER_READ = 64;
+
     private final RowReader store;
     private final UndoPlan plan;
     private final long sharedSeq;
@@ -100,17 +103,28 @@ final class StatisticsRestorer
         }
     }
 
-    /** Returns whether {@link #onLastMinute} must be called. */
-    boolean needsLastMinute()
+    /** Reads the shared trades of the fork's minute backwards. If one is missing, the candles do not add up. */
+    private void readLastMinute(final Instant begin, final long endTradeId)
     {
-        return lost.values().stream().anyMatch((row) -> Table.ACCOUNT_STATISTICS != row.table());
+        boolean hasMore = true;
+        for (long end = endTradeId; hasMore; end -= TRADES_PER_READ)
+        {
+            final List<Row> trades = new ArrayList<>(store.read(LongStream.range(end - TRADES_PER_READ, end)
+                .mapToObj((tradeId) -> RowKey.of(Table.SETTLED_TRADES, tradeId)).toList()));
+            trades.removeIf((trade) -> ((Instant)trade.get("settled_at")).isBefore(begin));
+            trades.sort(Comparator.comparingLong((trade) -> -UndoPlan.number(trade, "trade_id")));
+            trades.forEach((trade) -> lastMinutes.merge(
+                trade.get("instrument_id"), candleOf(trade, begin), (later, earlier) -> add(earlier, later)));
+            hasMore = TRADES_PER_READ == trades.size();
+        }
     }
 
-    /** Takes the shared events of the fork's minute, in order. */
-    void onLastMinute(final List<SettlementEvent> events)
+    private static Row candleOf(final Row trade, final Instant begin)
     {
-        deltas(events).stream().filter((row) -> Table.CANDLES == row.table() && "1m".equals(row.get("length")))
-            .forEach((row) -> lastMinutes.merge(row.get("instrument_id"), row, StatisticsRestorer::add));
+        return StatisticsRowBuilder.ofOneTrade(Row.of(Table.CANDLES, 0), UndoPlan.number(trade, "trade_id"),
+            UndoPlan.number(trade, "price"), UndoPlan.number(trade, "quantity"),
+            UndoPlan.number(trade, "quote_amount"), "BUY".equals(trade.get("taker_side")))
+            .set("open_at", begin).set("event_seq", UndoPlan.lastSeqOf(trade));
     }
 
     private static Row add(final Row sum, final Row next)
@@ -118,8 +132,13 @@ final class StatisticsRestorer
         return new Row(Table.CANDLES, 0, RowAggregator.addUp(Table.CANDLES, sum.values().clone(), next.values()));
     }
 
-    void finish(final Instant forkTime)
+    /** @param firstTradeId that of the first lost trade. */
+    void finish(final Instant forkTime, final long firstTradeId)
     {
+        if (lost.values().stream().anyMatch((row) -> Table.ACCOUNT_STATISTICS != row.table()))
+        {
+            readLastMinute(forkTime.truncatedTo(ChronoUnit.MINUTES), firstTradeId);
+        }
         final Map<Object, List<Row>> byMarket = new HashMap<>();
         lost.forEach((key, row) ->
         {

@@ -116,24 +116,35 @@ final class StatisticsRowBuilder
 
     private void candle(final TradeDecoder trade, final Length length, final int month)
     {
-        final boolean isBuyerTaker = Side.BUY == trade.takerSide();
         final Instant begin = length.beginOf(batch.time());
-        sums.add(Table.CANDLES, begin, batch.eventSeq())
+        ofOneTrade(sums.add(Table.CANDLES, begin, batch.eventSeq()), trade.tradeId(), trade.price(), trade.quantity(),
+            trade.quoteAmount(), Side.BUY == trade.takerSide())
             .set("instrument_id", trade.instrumentId())
             .set("length", length.code)
             .set("month", month)
-            .set("open_at", begin)
-            .set("open", trade.price())
-            .set("high", trade.price())
-            .set("low", trade.price())
-            .set("close", trade.price())
-            .set("quantity", trade.quantity())
-            .set("quote_amount", trade.quoteAmount())
-            .set("taker_buy_quantity", isBuyerTaker ? trade.quantity() : 0L)
-            .set("taker_buy_quote_amount", isBuyerTaker ? trade.quoteAmount() : 0L)
+            .set("open_at", begin);
+    }
+
+    static Row ofOneTrade(
+        final Row candle,
+        final long tradeId,
+        final long price,
+        final long quantity,
+        final long quoteAmount,
+        final boolean isBuyerTaker)
+    {
+        return candle
+            .set("open", price)
+            .set("high", price)
+            .set("low", price)
+            .set("close", price)
+            .set("quantity", quantity)
+            .set("quote_amount", quoteAmount)
+            .set("taker_buy_quantity", isBuyerTaker ? quantity : 0L)
+            .set("taker_buy_quote_amount", isBuyerTaker ? quoteAmount : 0L)
             .set("trades", 1L)
-            .set("first_trade_id", trade.tradeId())
-            .set("last_trade_id", trade.tradeId());
+            .set("first_trade_id", tradeId)
+            .set("last_trade_id", tradeId);
     }
 
     private void closed(final OrderClosedDecoder order)

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -50,9 +51,15 @@ final class StoreProgress
     /** Returns the highest position of any shard and any table. */
     static SinkPosition furthest(final CqlSession session, final String keyspace)
     {
+        return furthest(session, keyspace, (id) -> true);
+    }
+
+    static SinkPosition furthest(final CqlSession session, final String keyspace, final Predicate<String> isCounted)
+    {
         try
         {
-            return rows(session, keyspace + ".settlement_progress").values().stream().map(StoreProgress::position)
+            return rows(session, keyspace + ".settlement_progress").values().stream()
+                .filter((row) -> isCounted.test(row.getString("id"))).map(StoreProgress::position)
                 .max(Comparator.comparingLong(SinkPosition::eventSeq)).orElse(SinkPosition.EMPTY);
         }
         catch (final InvalidQueryException ex)

@@ -180,7 +180,7 @@ public final class KafkaSink implements EventSink
     @Override
     public boolean undoes(final Callable<Boolean> hasFirstEvent) throws Exception
     {
-        return configuration.isKafkaRealignedAtFork() || !hasFirstEvent.call();
+        return configuration.isRealignedAtFork() || !hasFirstEvent.call();
     }
 
     /** Kafka cannot truncate a suffix, so the topics begin anew: at the fork, or where they ended before it. */

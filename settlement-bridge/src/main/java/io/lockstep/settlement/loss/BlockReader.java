@@ -24,10 +24,12 @@ final class BlockReader
     {
         final NavigableMap<Long, byte[]> events = new TreeMap<>();
         final EventView view = new EventView();
-        tables.scan(CompactTable.EVENT_BLOCKS.cqlName(), (row) ->
+        final long first = CompactLayout.blockOf(range.firstSeq());
+        final long last = CompactLayout.blockOf(range.lastSeq());
+        tables.readBlocks(first, last, (row) ->
         {
             final long block = row.number("block");
-            if (block >= CompactLayout.blockOf(range.firstSeq()) && block <= CompactLayout.blockOf(range.lastSeq()))
+            if (block >= first && block <= last)
             {
                 try
                 {

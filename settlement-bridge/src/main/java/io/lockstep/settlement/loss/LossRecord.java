@@ -83,6 +83,12 @@ final class LossRecord implements EventStore
             number("chain.id"), new Checkpoint(sharedSeq(), number("shared.position"), number("shared.hash")));
     }
 
+    /** That event's cluster time. Only a record with {@link #shared} has it. */
+    long sharedTimeNs()
+    {
+        return number("shared.time.ns");
+    }
+
     /** The highest order id up to that event. Only a record with {@link #shared} has it. */
     long highestSharedOrderId()
     {

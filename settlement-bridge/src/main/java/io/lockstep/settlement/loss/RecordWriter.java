@@ -219,6 +219,7 @@ final class RecordWriter implements AutoCloseable
             "shared.seq=" + sharedSeq,
             "shared.hash=" + Long.toUnsignedString(restored.chainHash(sharedSeq)),
             "shared.position=" + restored.position(sharedSeq),
+            "shared.time.ns=" + restored.timeNs(sharedSeq),
             "shared.order.id=" + restored.highestOrderId(sharedSeq),
             "branch.hash=" + Long.toUnsignedString(branchHash),
             "restored.seq=" + restored.lastSeq(),

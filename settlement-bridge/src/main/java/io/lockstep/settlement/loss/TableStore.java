@@ -6,9 +6,11 @@ import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.GroupPhase;
+import io.lockstep.settlement.cql.Table;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.verify.Fields;
+import io.lockstep.settlement.verify.StoreReader;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
@@ -24,7 +26,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * The CQL store as a source. It has rows instead of events, so it is read only for the events that no other source
- * has. No table is indexed by event, so that takes a scan of each.
+ * has. Only the blocks are indexed by event, so any other table takes a scan.
  */
 final class TableStore
 {
@@ -33,6 +35,30 @@ final class TableStore
     interface Tables
     {
         void scan(String table, Consumer<Fields> target);
+
+        /** Passes on at least the compact layout's blocks of a range. */
+        default void readBlocks(final long first, final long last, final Consumer<Fields> target)
+        {
+            scan(Table.EVENT_BLOCKS.cqlName(), target);
+        }
+
+        static Tables of(final StoreReader reader)
+        {
+            return new Tables()
+            {
+                @Override
+                public void scan(final String table, final Consumer<Fields> target)
+                {
+                    reader.scan(table, target);
+                }
+
+                @Override
+                public void readBlocks(final long first, final long last, final Consumer<Fields> target)
+                {
+                    reader.readBlocks(first, last, target);
+                }
+            };
+        }
     }
 
     private final Tables tables;

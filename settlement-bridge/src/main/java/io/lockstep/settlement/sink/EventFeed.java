@@ -22,7 +22,13 @@ public record EventFeed(EventJournal journal, EventSource recording, Consumer<St
 
     public Cursor after(final SinkPosition position)
     {
-        return new Cursor(position);
+        return new Cursor(position, true);
+    }
+
+    /** For a reader that is ahead of the journal. */
+    public Cursor fromNodesAfter(final SinkPosition position)
+    {
+        return new Cursor(position, false);
     }
 
     /** Returns whether the journal has this very event. Its hash covers all earlier ones. */
@@ -42,14 +48,16 @@ public record EventFeed(EventJournal journal, EventSource recording, Consumer<St
     /** Reads the journal, or the nodes while the journal starts after the cursor. Single-threaded. */
     public final class Cursor implements AutoCloseable
     {
+        private final boolean usesJournal;
         private SinkPosition position;
         private EventJournal.Reader reader;
         private ArchiveEventReader recorded;
         private boolean isChainProven;
         private long failingSinceNs;
 
-        private Cursor(final SinkPosition position)
+        private Cursor(final SinkPosition position, final boolean usesJournal)
         {
+            this.usesJournal = usesJournal;
             this.position = position;
         }
 
@@ -60,7 +68,7 @@ public record EventFeed(EventJournal journal, EventSource recording, Consumer<St
          */
         public SettlementEvent next() throws Exception
         {
-            final long firstSeq = journal.firstEventSeq();
+            final long firstSeq = usesJournal ? journal.firstEventSeq() : 0;
             final SettlementEvent event = 0 == firstSeq || position.eventSeq() + 1 < firstSeq ?
                 fromNodes() : fromJournal();
             if (null != event)

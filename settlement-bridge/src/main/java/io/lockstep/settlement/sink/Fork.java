@@ -11,6 +11,7 @@ import java.util.function.Predicate;
  * Where a lost history leaves the cluster's, as the loss records tell it.
  *
  * @param shared the last event of both histories.
+ * @param sharedTimeNs that event's cluster time.
  * @param highestOrderId the highest one up to that event.
  * @param isLost whether a store that ends at a position holds this lost history.
  * @param lostEvents passes on the lost events from the first, as far as they are known byte for byte.
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
  */
 public record Fork(
     SinkPosition shared,
+    long sharedTimeNs,
     long highestOrderId,
     Predicate<SinkPosition> isLost,
     Consumer<Consumer<SettlementEvent>> lostEvents,

@@ -1,5 +1,6 @@
 package io.lockstep.settlement.sink;
 
+import io.lockstep.client.Checkpoint;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.source.EventSource;
@@ -56,9 +57,9 @@ final class RebuildGuard
     {
         try
         {
-            eventAfter(SinkPosition.EMPTY);
+            final long chainId = eventAfter(SinkPosition.EMPTY).chainId();
 
-            return unrecordedLoss(furthest.call(), isWhole);
+            return unrecordedLoss(chainId, furthest.call(), isWhole);
         }
         catch (final TailHaltedException ex)
         {
@@ -103,10 +104,11 @@ final class RebuildGuard
         }
     }
 
-    private String unrecordedLoss(final SinkPosition furthest, final boolean isWhole) throws Exception
+    private String unrecordedLoss(final long chainId, final SinkPosition furthest, final boolean isWhole)
+        throws Exception
     {
         final boolean isListed = isRecorded.test(furthest);
-        if (isListed && isWhole || !isLost(furthest))
+        if (isListed && isWhole || !isLost(chainId, furthest))
         {
             return null;
         }
@@ -115,13 +117,15 @@ final class RebuildGuard
             REMEDY;
     }
 
-    private boolean isLost(final SinkPosition position) throws Exception
+    private boolean isLost(final long chainId, final SinkPosition position) throws Exception
     {
         if (0 == position.eventSeq())
         {
             return false;
         }
-        try (ArchiveEventReader all = new ArchiveEventReader(recording, SinkPosition.EMPTY))
+        final Checkpoint near = recording.checkpointUpTo(position.eventSeq() - 1);
+        try (ArchiveEventReader all =
+            new ArchiveEventReader(recording, near.isStart() ? SinkPosition.EMPTY : new SinkPosition(chainId, near)))
         {
             long heardNs = clock.nanoTime();
             long replayedSeq = 0;

@@ -104,9 +104,11 @@ public final class SettlementConfiguration
     private static final Setting<KafkaCodec> KAFKA_COMPRESSION = KEYS.add(
         ChangedDefault.KAFKA_COMPRESSION, Rule.choice(KafkaCodec.class),
         "codec of the records that are made from events; some clients need an extra library for any but gzip");
-    private static final Setting<String> KAFKA_REALIGN_FROM = KEYS.add(
-        ChangedDefault.KAFKA_REALIGN, Rule.matching("first or fork", Pattern.compile("first|fork")),
-        "whether the topics begin again with the first event after a restore, or at the fork");
+    private static final Setting<String> REALIGN_FROM = KEYS.add(
+        ChangedDefault.REALIGN, Rule.matching("first or fork", Pattern.compile("first|fork")),
+        "whether the stores begin again with the first event after a restore, or at the fork");
+    private static final Setting<Boolean> CURRENT_FIRST = KEYS.add(ChangedDefault.CURRENT_FIRST, Rule.flag(),
+        "whether an empty CQL store gets the current balances and new trades while its history is filled");
     private static final Setting<Long> KAFKA_ENCODING_THREADS = KEYS.addOptional(
         "kafka.encoding.threads", Rule.number(0, 4, "threads"), "0; from four cores on 2, and from eight 4",
         "threads beside the sink's own that encode and compress large batches of balance.events");
@@ -417,9 +419,14 @@ public final class SettlementConfiguration
         return values.get(KAFKA_COMPRESSION).name().toLowerCase(Locale.ROOT);
     }
 
-    public boolean isKafkaRealignedAtFork()
+    public boolean fillsCurrentStateFirst()
     {
-        return "fork".equals(values.get(KAFKA_REALIGN_FROM));
+        return values.get(CURRENT_FIRST);
+    }
+
+    public boolean isRealignedAtFork()
+    {
+        return "fork".equals(values.get(REALIGN_FROM));
     }
 
     public int kafkaEncodingThreads()

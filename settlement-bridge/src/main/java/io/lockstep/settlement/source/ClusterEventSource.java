@@ -1,25 +1,38 @@
 package io.lockstep.settlement.source;
 
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.exceptions.AeronException;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.EventTail;
+import io.lockstep.client.PrincipalKey;
+import io.lockstep.client.SnapshotRecording;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.archive.EventFileName;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableBoolean;
 import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjIntConsumer;
 
 /** An {@link EventSource} that reads the event stream from the event archive and the nodes. */
 public final class ClusterEventSource implements EventSource
 {
+    public static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterEventSource.class);
     private static final int MAX_PROBES = 3;
 
@@ -85,6 +98,47 @@ public final class ClusterEventSource implements EventSource
             LOG.warn("the event archive has no checkpoint for event {}: {}", eventSeq, ex.toString());
         }
         return Checkpoint.START;
+    }
+
+    @Override
+    public boolean readSnapshot(final ObjIntConsumer<DirectBuffer> handler)
+    {
+        AeronException failure = null;
+        for (final String endpoint : archives.split(","))
+        {
+            try (AeronArchive archive = connect(endpoint))
+            {
+                final Optional<SnapshotRecording> newest =
+                    SnapshotRecording.newestFirst(archive).stream().filter(this::isWhole).findFirst();
+                newest.ifPresent((snapshot) -> snapshot.replay(egressHost, handler, () -> false));
+                return newest.isPresent();
+            }
+            catch (final AeronException ex)
+            {
+                failure = ex;
+            }
+        }
+        throw failure;
+    }
+
+    private boolean isWhole(final SnapshotRecording snapshot)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final MutableBoolean hasEnd = new MutableBoolean();
+        snapshot.replay(egressHost, (buffer, offset) ->
+            hasEnd.set(SnapshotEndDecoder.TEMPLATE_ID == header.wrap(buffer, offset).templateId()), hasEnd::get);
+        return hasEnd.get();
+    }
+
+    /** Connects to a node's Aeron archive. The caller closes the connection. */
+    public AeronArchive connect(final String endpoint)
+    {
+        return AeronArchive.connect(new AeronArchive.Context()
+            .aeronDirectoryName(aeronDir)
+            .controlRequestChannel("aeron:udp?endpoint=" + endpoint)
+            .controlResponseChannel("aeron:udp?endpoint=" + egressHost + ":0")
+            .messageTimeoutNs(ANSWER_TIMEOUT_NS)
+            .credentialsSupplier(PrincipalKey.read(keyFile)));
     }
 
     @Override

@@ -2,8 +2,11 @@ package io.lockstep.settlement.source;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+import java.util.function.ObjIntConsumer;
 
 /** Supplies the event stream: from the cluster, or from a test. */
 @FunctionalInterface
@@ -21,6 +24,17 @@ public interface EventSource
     default Checkpoint checkpointUpTo(final long eventSeq)
     {
         return Checkpoint.START;
+    }
+
+    /**
+     * Passes on the records of the nodes' newest whole snapshot, each with the offset of its SBE message header. It
+     * blocks, and begins again with another node's if one fails.
+     *
+     * @return false if the nodes have none.
+     */
+    default boolean readSnapshot(final ObjIntConsumer<DirectBuffer> handler)
+    {
+        return false;
     }
 
     /** Returns a new idle strategy, for the lifetime of one thread that polls this source. */

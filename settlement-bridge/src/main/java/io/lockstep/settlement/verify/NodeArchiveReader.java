@@ -3,7 +3,6 @@ package io.lockstep.settlement.verify;
 import io.aeron.archive.client.AeronArchive;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
-import io.lockstep.client.PrincipalKey;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.source.ClusterEventSource;
 import io.lockstep.settlement.source.EventSource;
@@ -16,8 +15,6 @@ import java.util.concurrent.TimeoutException;
 /** Reads one node's recorded events from its Aeron archive. Single-threaded. */
 public final class NodeArchiveReader implements NodeEventSource
 {
-    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-
     private final String endpoint;
     private final Path eventArchive;
     private final String egressHost;
@@ -48,12 +45,12 @@ public final class NodeArchiveReader implements NodeEventSource
     /** Connects to the node's Aeron archive. The caller closes the connection. */
     public AeronArchive connect()
     {
-        return AeronArchive.connect(new AeronArchive.Context()
-            .aeronDirectoryName(aeronDir)
-            .controlRequestChannel("aeron:udp?endpoint=" + endpoint)
-            .controlResponseChannel("aeron:udp?endpoint=" + egressHost + ":0")
-            .messageTimeoutNs(ANSWER_TIMEOUT_NS)
-            .credentialsSupplier(PrincipalKey.read(keyFile)));
+        return source().connect(endpoint);
+    }
+
+    private ClusterEventSource source()
+    {
+        return new ClusterEventSource(endpoint, eventArchive, egressHost, keyFile, aeronDir, () -> false);
     }
 
     @Override
@@ -68,7 +65,7 @@ public final class NodeArchiveReader implements NodeEventSource
         {
             // Aeron's message describes its publication, which does not help an operator.
             throw new TimeoutException("no response from " + endpoint + " for " +
-                TimeUnit.NANOSECONDS.toSeconds(ANSWER_TIMEOUT_NS) + " s");
+                TimeUnit.NANOSECONDS.toSeconds(ClusterEventSource.ANSWER_TIMEOUT_NS) + " s");
         }
     }
 
@@ -89,7 +86,6 @@ public final class NodeArchiveReader implements NodeEventSource
     @Override
     public EventSource.Tail open(final Checkpoint checkpoint, final EventHandler handler)
     {
-        return new ClusterEventSource(endpoint, eventArchive, egressHost, keyFile, aeronDir, () -> false)
-            .open(0, checkpoint, handler);
+        return source().open(0, checkpoint, handler);
     }
 }

@@ -30,7 +30,9 @@ final class RowPresencePolicy
     private static final Set<String> ORDER_TABLES =
         Set.of(Table.MARKET_TRADES.cqlName(), Table.ORDER_HISTORY.cqlName());
     private static final Set<Table> RESTORED_AT_FORK =
-        Set.of(Table.BALANCES, Table.ACCOUNTS, Table.INSTRUMENTS, Table.FEES, Table.ACCOUNT_STATISTICS);
+        Set.of(Table.BALANCES, Table.ACCOUNTS, Table.INSTRUMENTS, Table.FEES, Table.ACCOUNT_STATISTICS, Table.ORDERS,
+        Table.ORDERS_BY_CLIENT_ID, Table.TRAILING_STOPS);
+    private static final Set<String> CLEARED_AT_FORK = Set.of("created_at_ns", "prevented_match_id");
     private static final Coverage COMPLETE = new Coverage(1, Long.MIN_VALUE);
     private static final Coverage UNKNOWN = new Coverage(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -168,7 +170,10 @@ final class RowPresencePolicy
 
     boolean isRequired(final ExpectedRow row)
     {
-        return isCovered(row) && isComparable(row) && !mayHaveExpired(row.table(), row.lastMs());
+        // An undo deletes the client id of a lost order, which an earlier one may have had too.
+        final boolean mayBeUndone =
+            Table.ORDERS_BY_CLIENT_ID == row.table() && forkSeqs.stream().anyMatch((seq) -> row.lastSeq() <= seq);
+        return isCovered(row) && isComparable(row) && !mayHaveExpired(row.table(), row.lastMs()) && !mayBeUndone;
     }
 
     /**
@@ -185,11 +190,14 @@ final class RowPresencePolicy
     }
 
     /**
-     * Returns whether a cell may be null: it has expired before the rest of its row, or an upgrade added its column.
+     * Returns whether a cell may be null: it has expired before the rest of its row, an upgrade added its column,
+     * or an undo has cleared it.
      */
     boolean mayLack(final ExpectedRow row, final String column)
     {
         return row.firstSeq() != row.lastSeq() && mayHaveExpired(row.table(), row.beginMs()) ||
-            addedColumns.contains(row.table().cqlName() + '.' + column);
+            addedColumns.contains(row.table().cqlName() + '.' + column) ||
+            Table.ORDERS == row.table() && forkSeqs.stream().anyMatch((seq) -> row.firstSeq() <= seq) &&
+            (CLEARED_AT_FORK.contains(column) || "price".equals(column) && null != row.get("peg_price_type"));
     }
 }

@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.PagedRowReader;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Reads CQL tables, whole or by key. A page that fails is retried with a smaller page size. Single-threaded. */
@@ -130,6 +132,15 @@ public final class StoreReader implements StoreCheck.RowSource, AutoCloseable
             }
         }
         return true;
+    }
+
+    /** Passes on the stored rows among a range of the compact layout's blocks. */
+    public void readBlocks(final long first, final long last, final Consumer<Fields> target)
+    {
+        read(Table.EVENT_BLOCKS,
+            LongStream.rangeClosed(first, last).mapToObj((block) -> KeySlice.of(CompactKey.ofBlock(block)))
+            .map((key) -> new KeySlice(key.prefix().subList(0, 1), key.prefix().subList(1, 2), null, null)).toList(),
+            target);
     }
 
     /** Returns null if the table or its keyspace does not exist. */

@@ -149,7 +149,7 @@ final class TableCheck
         {
             final String column = table.columns().get(i);
             final Object wanted = expected.cells()[i];
-            final boolean isOfFork = isRestored && ("event_seq".equals(column) || "updated_at".equals(column));
+            final boolean isOfFork = isRestored && ("event_seq".equals(column) || column.startsWith("updated_at"));
             if (!isOfFork && !Objects.equals(cells[i], wanted) && !(null == cells[i] ?
                 scope.mayLack(expected, column) : null == wanted && isReleasedNull(column, cells[i])))
             {

@@ -29,9 +29,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class RowUndoerTest
 {
     private static final Set<TableGroup> PLAIN =
-        EnumSet.complementOf(EnumSet.of(TableGroup.ORDERS, TableGroup.COMPACT));
+        EnumSet.complementOf(EnumSet.of(TableGroup.COMPACT));
     private static final Set<Table> STAMPED =
-        Set.of(Table.BALANCES, Table.ACCOUNTS, Table.INSTRUMENTS, Table.FEES, Table.ACCOUNT_STATISTICS);
+        Set.of(Table.BALANCES, Table.ACCOUNTS, Table.INSTRUMENTS, Table.FEES, Table.ACCOUNT_STATISTICS, Table.ORDERS,
+        Table.ORDERS_BY_CLIENT_ID, Table.TRAILING_STOPS);
 
     private final Set<Table> restoredTables = EnumSet.noneOf(Table.class);
 
@@ -41,6 +42,8 @@ class RowUndoerTest
         private WriteTimestamps timestamps = WriteTimestamps.NONE;
         private long writesLeft = Long.MAX_VALUE;
         private long touched;
+        private final Set<RowKey> deleted = new HashSet<>();
+        private final Set<RowKey> restored = new HashSet<>();
 
         private Store write(final List<SettlementEvent> events, final int afterSeq, final int lastSeq)
         {
@@ -64,7 +67,7 @@ class RowUndoerTest
                 touched += found.size();
 
                 return found;
-            }, PLAIN);
+            }, EnumSet.allOf(TableGroup.class));
             final WriteTimestamps.Stamp stamp = undoer.plan(furthestSeq, next, timestamps);
             timestamps = WriteTimestamps.of(Stream.concat(timestamps.stamps().stream(), Stream.of(stamp))
                 .map(WriteTimestamps.Stamp::id).collect(Collectors.toSet()));
@@ -75,6 +78,7 @@ class RowUndoerTest
         public void restore(final Row row, final long timestampMicros)
         {
             restoredTables.add(row.table());
+            restored.add(row.key());
             delete(row.key(), timestampMicros - 1);
             rows.write(new Row(row.table(), timestampMicros, row.values()));
         }
@@ -87,6 +91,7 @@ class RowUndoerTest
                 throw new CancellationException();
             }
             touched++;
+            deleted.add(key);
             rows.delete(key, timestampMicros);
         }
 
@@ -105,11 +110,23 @@ class RowUndoerTest
             final Row wanted = expected.rows.rows().get(key);
             final Row found = actual.rows.rows().get(key);
             assertNotNull(wanted, () -> "surplus " + key);
+            if (null == found && Table.ORDERS_BY_CLIENT_ID == key.table() && UndoPlan.lastSeqOf(wanted) <= forkSeq &&
+                actual.deleted.contains(key))
+            {
+                // A lost order has reused the id. Only an order that is still open at the fork gets it back.
+                final Row order = expected.rows.rows().get(RowKey.of(Table.ORDERS, wanted.get("order_id")));
+                assertTrue(UndoPlan.lastSeqOf(order) > forkSeq || null != order.get("close_reason") ||
+                    "FILLED".equals(order.get("status")) ||
+                    !order.get("client_order_id").equals(wanted.get("client_order_id")), key::toString);
+                continue;
+            }
             assertNotNull(found, () -> "missing " + key);
             final boolean isStamped = STAMPED.contains(key.table()) && forkSeq == UndoPlan.lastSeqOf(found) &&
                 UndoPlan.lastSeqOf(wanted) < forkSeq;
             key.table().columns().stream()
-                .filter((column) -> !isStamped || !List.of("event_seq", "updated_at").contains(column))
+                .filter((column) -> !isStamped || !List.of("event_seq", "updated_at", "updated_at_ns").contains(column))
+                .filter((column) -> null != found.get(column) || !actual.restored.contains(key) ||
+                    !List.of("created_at_ns", "prevented_match_id").contains(column))
                 .forEach((column) -> assertEquals(wanted.get(column), found.get(column), () -> key + " " + column));
         }
     }
@@ -146,7 +163,8 @@ class RowUndoerTest
             assertSameRows(new Store().write(history.kept(), 0, history.kept().size()), store, sharedSeq);
         }
         assertTrue(restoredTables.containsAll(Set.of(Table.BALANCES, Table.ACCOUNTS, Table.INSTRUMENTS, Table.CANDLES,
-            Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS, Table.DEPOSITS_AND_WITHDRAWALS, Table.ORDER_UPDATES)),
+            Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS, Table.DEPOSITS_AND_WITHDRAWALS, Table.ORDER_UPDATES,
+            Table.ORDERS, Table.ORDERS_BY_CLIENT_ID)),
             restoredTables::toString);
     }
 
@@ -160,7 +178,7 @@ class RowUndoerTest
         final Store store = new Store().write(events, 0, events.size());
         final UndoPlan plan = new UndoPlan(store.rows, sharedSeq);
         final PageRestorer pages = new PageRestorer(new Fork(
-            SinkPosition.after(events.get(sharedSeq - 1)), Long.MAX_VALUE, null, null, null), store.rows, plan);
+            SinkPosition.after(events.get(sharedSeq - 1)), 0, Long.MAX_VALUE, null, null, null), store.rows, plan);
         pages.onLost(events.subList(sharedSeq, events.size()));
         pages.finish();
 
@@ -178,7 +196,7 @@ class RowUndoerTest
         final Store store = new Store().write(history.lost(), 0, history.lost().size());
         store.writesLeft = 0;
 
-        assertThrows(UndoRejectedException.class, () -> store.undo(new Fork(fork.shared(),
+        assertThrows(UndoRejectedException.class, () -> store.undo(new Fork(fork.shared(), fork.sharedTimeNs(),
             fork.highestOrderId(), fork.isLost(), history.lost().subList(history.sharedSeq(), knownSeq)::forEach,
             fork.state()), knownSeq, history.next()));
         assertTrue(assertThrows(UndoRejectedException.class, () -> store.undo(fork, history.lost().size(),
@@ -197,7 +215,7 @@ class RowUndoerTest
             final int lostCount = history.lost().size() - history.sharedSeq();
             System.out.println(units + " units: " + storedRows + " rows stored, " + lostCount + " lost events, " +
                 store.touched + " rows read or written, " + (Long.MAX_VALUE - store.writesLeft) + " written");
-            assertTrue(Long.MAX_VALUE - store.writesLeft < 5L * lostCount);
+            assertTrue(Long.MAX_VALUE - store.writesLeft < 10L * lostCount);
         }
     }
 }
