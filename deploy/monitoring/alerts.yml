@@ -423,7 +423,7 @@ groups:
       severity: warning
     annotations:
       summary: '{{ $labels.instance }} cannot keep the event archive up to date.'
-      description: The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no events that the archive lacks, so its disk fills. Read the node's log for the reason, and mend the store. Move a damaged file out of the folder; the node writes it again. Then run "lockstep archive check".
+      description: The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no events that the archive lacks, so its disk fills. Read the node's log for the reason, and repair the store. Move a damaged file out of the folder; the node writes it again. Then run "lockstep archive check".
       runbook: docs/reference/alerts.md#lockstepeventarchivestalled
   - alert: LockstepClockOff
     expr: abs(lockstep_clock_offset_seconds) > 1
