@@ -1,18 +1,35 @@
 package io.lockstep.settlement.cql;
 
+import com.datastax.oss.driver.api.core.CqlSession;
+import io.lockstep.client.Checkpoint;
+import io.lockstep.client.EventHandler;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
+import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
+import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.settlement.ForkedHistory;
 import io.lockstep.settlement.ListedEvents;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.UndoRejectedException;
+import io.lockstep.settlement.source.EventSource;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.Check;
 import io.lockstep.settlement.verify.EventModel;
 import io.lockstep.settlement.verify.StoreCheck;
 import io.lockstep.settlement.verify.StoreReader;
 import io.lockstep.settlement.verify.StreamCheck;
+import io.lockstep.testing.Await;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,8 +37,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -30,13 +51,46 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Timeout(240)
 class CqlUndoTest
 {
+    private static CassandraProcess store;
+    private static int keyspaceCount;
+
     @TempDir
     private Path directory;
+    private EventJournal journal;
+    private String keyspace;
 
-    private SettlementConfiguration configuration(final CassandraProcess store)
+    @BeforeAll
+    static void startStore(@TempDir final Path folder) throws Exception
     {
-        return TestConfiguration.with("cql.contact", store.contact(), "cql.layout", "compact", "cql.sync.ms", "0",
-            "cql.balances.interval.ms", "0", "cql.statistics.interval.ms", "0", "journal.dir", directory.toString());
+        assumeTrue(null == CassandraProcess.unavailable(), CassandraProcess::unavailable);
+        store = CassandraProcess.orUsers(folder);
+        store.start();
+    }
+
+    @AfterAll
+    static void stopStore()
+    {
+        CloseHelper.close(store);
+    }
+
+    @BeforeEach
+    void openJournal()
+    {
+        journal = EventJournal.open(directory.resolve("journal"));
+    }
+
+    @AfterEach
+    void closeJournal()
+    {
+        journal.close();
+    }
+
+    private SettlementConfiguration configuration(final String layout)
+    {
+        keyspace = "undo_" + ++keyspaceCount;
+        return TestConfiguration.with("cql.contact", store.contact(), "cql.layout", layout, "cql.keyspace", keyspace,
+            "cql.sync.ms", "0", "cql.balances.interval.ms", "0", "cql.statistics.interval.ms", "0",
+            "cql.fill.current.first", "true", "batch.max.events", "20", "journal.dir", directory.toString());
     }
 
     private static void write(final CqlSink sink, final List<SettlementEvent> events, final int afterSeq)
@@ -54,35 +108,138 @@ class CqlUndoTest
     @Test
     void shouldPassVerificationAfterAnUndoAndMoreTrading() throws Exception
     {
-        assumeTrue(null == CassandraProcess.unavailable(), CassandraProcess::unavailable);
         final ForkedHistory history = ForkedHistory.random(4, 900, 500);
-        try (CassandraProcess store = CassandraProcess.orUsers(directory);
-            EventJournal journal = EventJournal.open(directory.resolve("journal")))
+        for (final String layout : List.of("compact", "wide"))
         {
-            store.start();
-            final SettlementConfiguration configuration = configuration(store);
-            write(new CqlSink(configuration, new SinkStatus(), "test"), history.lost(), 0);
+            final SettlementConfiguration configuration = configuration(layout);
+            write(sink(configuration), history.lost(), 0);
+
             for (int run = 0; run < 2; run++)
             {
-                final CqlSink sink = new CqlSink(configuration, new SinkStatus(), "test");
-                sink.rereadFrom(new EventFeed(journal, new ListedEvents(history.kept()), (reason) -> fail(reason)));
-                sink.undo(history.fork(), history.next());
+                sink(configuration, new ListedEvents(history.kept())).undo(history.fork(), history.next());
             }
-            write(new CqlSink(configuration, new SinkStatus(), "test"), history.kept(), history.sharedSeq());
+            write(sink(configuration), history.kept(), history.sharedSeq());
 
-            final StreamCheck stream = new StreamCheck("kept");
-            final EventModel model = new EventModel();
-            for (final SettlementEvent event : history.kept())
+            assertVerified(configuration, history.kept());
+        }
+    }
+
+    @Test
+    void shouldHaveTheCurrentBalancesAndTradesBeforeAnyHistoryAndEndWithTheSameRows() throws Exception
+    {
+        final ForkedHistory history = ForkedHistory.random(5, 900, 300);
+        final List<SettlementEvent> events = history.kept();
+        final SettlementConfiguration configuration = configuration("wide");
+        try (CqlSink sink = sink(configuration, withSnapshot(history));
+            CqlSession session = CqlSessions.open(configuration))
+        {
+            assertEquals(0, sink.open().eventSeq());
+            Await.until("the current trades",
+                () -> events.size() == StoreProgress.furthest(session, keyspace).eventSeq());
+
+            final List<Row> all = new TradeRowBuilder(System::currentTimeMillis, KeyRange.ALL).map(events);
+            final RowReader reader = new CqlRowReader(session, keyspace);
+            for (final Row row : all)
             {
-                stream.onEvent(event.buffer(), 0, event.bytes().length, event.position());
-                model.onEvent(event.buffer(), 0);
+                final List<Row> stored = reader.read(List.of(row.key()));
+                if (Table.BALANCES == row.table())
+                {
+                    Stream.of("avail", "frozen", "version")
+                        .forEach((column) -> assertEquals(row.get(column), stored.get(0).get(column)));
+                }
+                else
+                {
+                    assertEquals(UndoPlan.lastSeqOf(row) > history.sharedSeq(), !stored.isEmpty());
+                }
             }
-            try (StoreReader reader = new StoreReader(configuration))
+            assertEquals(0, sink.furthest().eventSeq(), "the fill must not wait for the journal");
+        }
+        assertThrows(UndoRejectedException.class,
+            () -> sink(configuration, new ListedEvents(events)).undo(history.fork(), history.next()));
+
+        write(sink(configuration), events, 0);
+        assertVerified(configuration, events);
+    }
+
+    @Test
+    void shouldHaltAFillOfAnotherHistoryThanThatOfTheCurrentBalances() throws Exception
+    {
+        final ForkedHistory history = ForkedHistory.random(5, 900, 300);
+        final SettlementConfiguration configuration = configuration("wide");
+        final ForkedHistory shorter =
+            new ForkedHistory(List.of(), history.lost().subList(0, history.sharedSeq() + 9), history.fork());
+        try (CqlSink sink = sink(configuration, withSnapshot(shorter));
+            CqlSession session = CqlSessions.open(configuration))
+        {
+            sink.open();
+            Await.until("the lost trades",
+                () -> shorter.kept().size() == StoreProgress.furthest(session, keyspace).eventSeq());
+        }
+
+        try (CqlSink sink = sink(configuration))
+        {
+            final String message =
+                assertThrows(SinkHaltedException.class, () -> write(sink, history.kept(), 0)).getMessage();
+            assertTrue(message.contains("another history"), message);
+        }
+    }
+
+    /** The nodes have a snapshot at the fork, whose hash is that of the fixture's events. */
+    private static EventSource withSnapshot(final ForkedHistory history)
+    {
+        return new EventSource()
+        {
+            @Override
+            public Tail open(final long chainId, final Checkpoint checkpoint, final EventHandler handler)
             {
-                final StoreCheck check = new StoreCheck(stream, model, configuration);
-                reader.read(check);
-                assertEquals(List.of(), check.finish().stream().filter((it) -> !it.isOk()).map(Check::line).toList());
+                return new ListedEvents(history.kept()).open(chainId, checkpoint, handler);
             }
+
+            @Override
+            public boolean readSnapshot(final ObjIntConsumer<DirectBuffer> handler)
+            {
+                history.fork().state().accept((buffer, offset) ->
+                {
+                    final int templateId = new MessageHeaderDecoder().wrap(buffer, offset).templateId();
+                    if (SnapshotBeginDecoder.TEMPLATE_ID == templateId)
+                    {
+                        new SnapshotBeginEncoder()
+                            .wrap(new UnsafeBuffer(buffer), offset + MessageHeaderDecoder.ENCODED_LENGTH)
+                            .chainHash(history.fork().shared().checkpoint().chainHash());
+                    }
+                    handler.accept(buffer, offset);
+                });
+                return true;
+            }
+        };
+    }
+
+    private static CqlSink sink(final SettlementConfiguration configuration)
+    {
+        return new CqlSink(configuration, new SinkStatus(), "test");
+    }
+
+    private CqlSink sink(final SettlementConfiguration configuration, final EventSource nodes)
+    {
+        final CqlSink sink = sink(configuration);
+        sink.rereadFrom(new EventFeed(journal, nodes, (reason) -> fail(reason)));
+        return sink;
+    }
+
+    private static void assertVerified(final SettlementConfiguration configuration, final List<SettlementEvent> events)
+    {
+        final StreamCheck stream = new StreamCheck("kept");
+        final EventModel model = new EventModel();
+        for (final SettlementEvent event : events)
+        {
+            stream.onEvent(event.buffer(), 0, event.bytes().length, event.position());
+            model.onEvent(event.buffer(), 0);
+        }
+        try (StoreReader reader = new StoreReader(configuration))
+        {
+            final StoreCheck check = new StoreCheck(stream, model, configuration);
+            reader.read(check);
+            assertEquals(List.of(), check.finish().stream().filter((it) -> !it.isOk()).map(Check::line).toList());
         }
     }
 }
