@@ -1,19 +1,23 @@
 package io.lockstep.node;
 
+import io.lockstep.node.backup.RoomGuard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class DiskGuardTest
@@ -54,6 +58,18 @@ class DiskGuardTest
         assertEquals(50 * GB, DiskSpace.reserveBytes(5, 1_000 * GB, GB));
         assertEquals(20 * GB + (512 << 20), DiskSpace.reserveBytes(5, 100 * GB, 10 * GB));
         assertEquals(0, DiskSpace.reserveBytes(0, 100 * GB, 10 * GB));
+    }
+
+    @Test
+    void shouldKeepABackupOutOfATenthOfTheDiskOnlyForANodeWithAReserve()
+    {
+        final File disk = dir.toFile();
+        final long tenthMb = (disk.getTotalSpace() - disk.getFreeSpace() + disk.getUsableSpace()) / 100 * 10 >> 20;
+
+        assertEquals(List.of(64L, tenthMb), Stream.of(false, true).map((hasReserve) ->
+            assertThrows(RoomGuard.NoRoomException.class,
+            () -> new RoomGuard(dir, dir, hasReserve, null).require(disk.getTotalSpace())).getMessage())
+            .map((message) -> Long.valueOf(message.replaceAll(".* (\\d+) MiB must stay.*", "$1"))).toList());
     }
 
     @Test

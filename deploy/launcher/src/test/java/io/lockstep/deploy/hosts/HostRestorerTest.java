@@ -11,14 +11,17 @@ import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.NodeDataCopier;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RestoreManifest;
+import io.lockstep.settings.Defaults;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -109,6 +112,30 @@ class HostRestorerTest
 
         assertTrue(assertThrows(CommandFailure.class, () -> restore(false)).getMessage().contains("backup again"));
         assertEquals("", actions());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_8, /mnt/events, true, true", "V0_8, none, true, false", "V0_8, /mnt/events, false, false",
+        "V0_7, /mnt/events, , false"})
+    void shouldLeaveOutOlderEventsOnlyIfNodesFetchThemAndReadersHaveAnArchive(
+        final Defaults release, final String archive, final Boolean isInBackground, final boolean isLeftOut)
+    {
+        final DescriptionBuilder cluster = TestClusters.full().defaults(release).eventArchive(archive).backupTo("none");
+        if (Boolean.FALSE.equals(isInBackground))
+        {
+            cluster.set("node.history.in.background=false");
+        }
+        host = new FakeHost(dir.resolve("other"), "192.0.2.10");
+        host.join(TestClusters.bundle(dir.resolve("other-exchange"), cluster, "n0"));
+        final List<String> words = new ArrayList<>();
+
+        new HostRestorer(host, (processes) -> new SystemStatus(List.of()), (command) ->
+        {
+            words.addAll(command);
+            return run(command);
+        }, new Progress(System.out)).prepare(dir, null);
+
+        assertEquals(isLeftOut, words.contains("--event-archive=" + archive), words::toString);
     }
 
     @Test
