@@ -9,6 +9,10 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Serves a node's intact frames to its peers, also while the node waits to start. So nodes that are all damaged at
@@ -17,6 +21,9 @@ import java.net.HttpURLConnection;
 public record FrameServer(FrameProtocol protocol, FrameSource source) implements HttpHandler
 {
     private static final Logger LOG = LoggerFactory.getLogger(FrameServer.class);
+    /** A peer that fetches older events asks fifty times a second, so a thread outlives its request for a while. */
+    private static final Executor RESPONDERS = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS,
+        new SynchronousQueue<>(), (task) -> Threads.daemon("frame-server", task));
 
     @Override
     public void handle(final HttpExchange exchange) throws IOException
@@ -31,7 +38,7 @@ public record FrameServer(FrameProtocol protocol, FrameSource source) implements
         }
 
         // The status server runs one handler at a time, and a slow disk must not look like a lost host.
-        Threads.daemon("frame-server", () -> respond(exchange, query, request)).start();
+        RESPONDERS.execute(() -> respond(exchange, query, request));
     }
 
     private void respond(final HttpExchange exchange, final String query, final FrameSource.Request request)
