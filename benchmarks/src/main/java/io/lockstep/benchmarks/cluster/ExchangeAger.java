@@ -2,6 +2,8 @@ package io.lockstep.benchmarks.cluster;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.ClusterControl;
+import io.lockstep.aeronpatch.CatalogImage;
+import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.node.ExchangeNode;
@@ -9,6 +11,8 @@ import io.lockstep.node.NodeConfiguration;
 import io.lockstep.node.clock.ClockSettings;
 import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.NodeDataCopier;
+import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -18,8 +22,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -41,6 +47,7 @@ public final class ExchangeAger
     private static final int MAX_MOVES = 100_000;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long JUDGE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ClusterFolder folder;
@@ -51,47 +58,76 @@ public final class ExchangeAger
     private long moveCount;
     private long printedNs = System.nanoTime();
 
-    private ExchangeAger(final ClusterFolder folder, final Path dataDir, final int days, final long bytesPerDay)
+    private ExchangeAger(
+        final ClusterFolder folder, final Path dataDir, final int days, final long bytesPerDay, final Archive archive)
         throws IOException
     {
         this.folder = folder;
         hours = days * HOURS_PER_DAY;
         bytesPerHour = bytesPerDay / HOURS_PER_DAY;
         configuration = NodeConfiguration.read(folder.configure(0, Map.of("data.dir", dataDir.toString(),
-            "profile", "fast", "snapshot.mode", "pause", "scrub.mb.per.second", "0", "datagram.bytes", "8192")));
+            "profile", "fast", "snapshot.mode", "pause", "scrub.mb.per.second", "0", "datagram.bytes", "8192",
+            "events.archive.dir", archive.dir().toString(), "events.archive.compress", "" + archive.isCompressed())));
     }
 
-    /** The arguments are the days, the megabytes of events a day, the chain id, and the nodes' empty directories. */
+    /**
+     * The arguments are the days, the megabytes of events a day, the chain id, the event archive, whether that is
+     * compressed, and the nodes' empty directories.
+     */
     public static void main(final String[] args) throws IOException
     {
         System.setProperty("logback.configurationFile", "logback-bench.xml");
         make(Integer.parseInt(args[0]), Long.parseLong(args[1]) << 20, Long.parseLong(args[2]),
-            Arrays.stream(args).skip(3).map(Path::of).toList());
+            new Archive(Path.of(args[3]), Boolean.parseBoolean(args[4])),
+            Arrays.stream(args).skip(5).map(Path::of).toList());
     }
 
-    static void make(final int days, final long bytesPerDay, final long chainId, final List<Path> dataDirs)
+    record Archive(Path dir, boolean isCompressed)
+    {
+    }
+
+    static void make(
+        final int days, final long bytesPerDay, final long chainId, final Archive archive, final List<Path> dataDirs)
         throws IOException
     {
         final Path work = dataDirs.get(0).resolveSibling("ageing");
         try (ClusterFolder folder = new ClusterFolder(1))
         {
-            final ExchangeAger ager = new ExchangeAger(folder, work, days, bytesPerDay);
+            final ExchangeAger ager = new ExchangeAger(folder, work, days, bytesPerDay, archive);
             while (ager.hour < ager.hours)
             {
                 ager.runTerm(chainId);
             }
             for (final Path dataDir : dataDirs)
             {
-                NodeDataCopier.copy(work, dataDir, System.out::println);
-                for (final Path file : recordings(work))
-                {
-                    Files.setLastModifiedTime(dataDir.resolve(work.relativize(file)), Files.getLastModifiedTime(file));
-                }
+                install(work, dataDir);
             }
         }
         finally
         {
             IoUtil.delete(work.toFile(), true);
+        }
+    }
+
+    /** Complete segments of events never change, so nodes on the same disk share them by hard links. */
+    private static void install(final Path work, final Path dataDir) throws IOException
+    {
+        final StoredRecording events = CatalogImage.read(work.resolve(StorageContext.ARCHIVE_FOLDER)).newestEvents();
+        final Set<Path> shared = new HashSet<>();
+        if (Files.getFileStore(work).equals(Files.getFileStore(Files.createDirectories(dataDir))))
+        {
+            final long length = events.files().fileLength();
+            for (long base = 0; base + 2 * length <= events.stopPosition(); base += length)
+            {
+                shared.add(events.files().file(base));
+            }
+        }
+        NodeDataCopier.copy(work, dataDir, shared::contains, System.out::println);
+        for (final Path file : recordings(work))
+        {
+            final Path copy = dataDir.resolve(work.relativize(file));
+            Files.setLastModifiedTime(
+                shared.contains(file) ? Files.createLink(copy, file) : copy, Files.getLastModifiedTime(file));
         }
     }
 
@@ -108,7 +144,8 @@ public final class ExchangeAger
 
     private void runTerm(final long chainId) throws IOException
     {
-        try (ExchangeNode node = ExchangeNode.launchWithClock(configuration, new ClockSettings(this::timeNs, 0));
+        try (ExchangeNode node =
+            ExchangeNode.launchWithClock(configuration, new ClockSettings(this::timeNs, 0, JUDGE_INTERVAL_NS));
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(folder.nodeDriver(0).toString())))
         {
             await(node, "the election", node::isReady);
@@ -128,6 +165,13 @@ public final class ExchangeAger
             }
             await(node, "the purge", () -> hour < hours || recordings(configuration.dataDir()).stream()
                 .filter((file) -> file.toString().endsWith("-0.rec")).count() <= KEPT_RECORDINGS);
+            final EventArchive archive = new EventArchive(configuration.upkeep().eventArchive());
+            final long termCount = hour < hours ? 0 : (node.status().eventPosition() - 1) / EventStream.TERM_LENGTH;
+            for (long term = UncheckedIo.get(archive::files).size() + 1; term <= termCount; term++)
+            {
+                final long wanted = term;
+                await(node, "the event archive", () -> UncheckedIo.get(archive::files).size() >= wanted);
+            }
         }
         backdate();
     }
@@ -145,7 +189,6 @@ public final class ExchangeAger
             backdate();
         }
 
-        // The node follows a step only ten times a second, so the snapshot is taken meanwhile.
         hour++;
         final long nextHourNs = timeNs() - HOUR_NS / 2;
         final long snapshotCount = node.snapshotCount();

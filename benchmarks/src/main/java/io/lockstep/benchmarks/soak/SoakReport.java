@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -29,7 +30,8 @@ public final class SoakReport implements Callable<Integer>
     private static final List<String> DASHBOARDS = List.of("overview", "cluster", "settlement", "gateway", "machine");
     /** The panels of the summary plot, soak.svg. */
     private static final List<String> ESSENTIAL = List.of("Orders and trades", "Cluster round trip",
-        "Store lag in events", "Memory", "Heap in use", "Directory size");
+        "Store lag in events", "Memory", "Heap in use", "Directory size",
+        "Free disk", "Open files and sockets");
 
     /** It tells how the exchange was set up, not how the run went, so it is only listed. */
     private static final String SET_UP_ALERT = "LockstepUnsafeDefault";
@@ -59,7 +61,11 @@ public final class SoakReport implements Callable<Integer>
         new Limit("open files", "process_open_fds", "{{job}} {{instance}}", Unit.NUMBER, 0.05, 10),
         // The log and the event recording are purged in segments of 64 MB.
         new Limit("folder", "lockstep_folder_bytes{folder=~\"data.dir|journal.dir\"}",
-            "{{folder}} {{instance}}", Unit.BYTES, 0.1, 3 * 64 * MEGABYTE));
+            "{{folder}} {{instance}}", Unit.BYTES, 0.1, 3 * 64 * MEGABYTE),
+        new Limit("folder", "soak_folder_bytes{bounded=\"true\"}", "{{folder}}", Unit.BYTES, 0.1, 3 * 64 * MEGABYTE));
+    /** The soak run measures these itself. */
+    private static final Dashboard.Panel OTHER_FOLDERS =
+        new Dashboard.Panel("Other folders", "bytes", List.of(Map.entry("{{folder}}", "soak_folder_bytes")));
 
     @Option(names = "--prometheus", required = true, paramLabel = "URL", description = "Prometheus server.")
     private URI prometheus;
@@ -109,6 +115,7 @@ public final class SoakReport implements Callable<Integer>
             panels.stream().filter((panel) -> ESSENTIAL.contains(panel.title())).forEach(essential::add);
             write(name, dashboard.title(), panels);
         }
+        essential.add(OTHER_FOLDERS.fill(figures));
         write("soak", "The exchange over " + minutes + " minutes", essential);
         return isCalm(figures) & (isFlat(figures) | isSteady) ? 0 : 1;
     }

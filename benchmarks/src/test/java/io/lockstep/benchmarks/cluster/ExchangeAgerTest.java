@@ -3,11 +3,13 @@ package io.lockstep.benchmarks.cluster;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.sbe.archive.EventArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +23,11 @@ class ExchangeAgerTest
     void shouldSpreadADayOverTheClusterTimeBeforeNow(@TempDir final Path dir) throws IOException
     {
         final Path node = dir.resolve("node0");
-        ExchangeAger.make(1, 1 << 20, 7, List.of(node));
+        final EventArchive archive = new EventArchive(Files.createDirectory(dir.resolve("archive")));
+        Files.createFile(archive.dir().resolve(EventArchive.MARKER));
+        ExchangeAger.make(1, 20 << 20, 7, new ExchangeAger.Archive(archive.dir(), true), List.of(node));
 
+        assertEquals(1, archive.files().size());
         try (RecordingLog log = RecordingLogFile.open(node.resolve(StorageContext.CLUSTER_FOLDER).toFile()))
         {
             assertEquals(24, hoursAgo(log.findLastTerm().timestamp));

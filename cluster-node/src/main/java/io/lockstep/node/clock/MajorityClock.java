@@ -23,7 +23,6 @@ import java.util.function.LongSupplier;
  */
 public final class MajorityClock implements ClusterClock
 {
-    private static final long JUDGE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long ELECTION_PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     /** The time in which the clock of a node that has just appeared is read. */
@@ -33,6 +32,7 @@ public final class MajorityClock implements ClusterClock
 
     private final LongSupplier systemNs;
     private final LongSupplier logTimeNs;
+    private final long judgeIntervalNs;
     private final SlewedClock clock;
     private final long startedNs = System.nanoTime();
     private final PeerClockTable peers;
@@ -53,6 +53,7 @@ public final class MajorityClock implements ClusterClock
     public MajorityClock(final int memberCount, final ClockSettings settings, final LongSupplier logTimeNs)
     {
         systemNs = settings.systemNs();
+        judgeIntervalNs = settings.judgeIntervalNs();
         this.logTimeNs = logTimeNs;
         targetOffsetNs = systemNs.getAsLong() - System.nanoTime();
         clock = new SlewedClock(() -> System.nanoTime() + targetOffsetNs, System::nanoTime);
@@ -137,7 +138,7 @@ public final class MajorityClock implements ClusterClock
             {
                 isStandingBack = isStandingBack && isElection;
                 judge(isElection ? ELECTION_PROBE_INTERVAL_NS : PROBE_INTERVAL_NS);
-                nextJudgementNs = time() + JUDGE_INTERVAL_NS;
+                nextJudgementNs = time() + judgeIntervalNs;
             }
         }
     }
@@ -147,7 +148,7 @@ public final class MajorityClock implements ClusterClock
         final long nowNs = System.nanoTime();
         final long ownOffsetNs = systemNs.getAsLong() - nowNs;
         final long clockOffsetNs = time() - nowNs;
-        if (System.nanoTime() - nowNs > JUDGE_INTERVAL_NS)
+        if (System.nanoTime() - nowNs > ClockSettings.JUDGE_INTERVAL_NS)
         {
             // The thread was paused between the readings, which would look like a step.
             return;

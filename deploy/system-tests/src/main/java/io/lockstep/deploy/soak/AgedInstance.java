@@ -1,10 +1,12 @@
 package io.lockstep.deploy.soak;
 
+import io.lockstep.deploy.instance.EventArchiveLink;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
+import io.lockstep.settings.ChangedDefault;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +19,18 @@ final class AgedInstance
     {
     }
 
+    static void addArchive(final Instance instance)
+    {
+        new EventArchiveLink(instance).set(instance.dir().resolve("event-archive"));
+    }
+
     static void fill(final SourceTree sources, final Instance instance, final int days, final int megabytesPerDay)
     {
+        addArchive(instance);
         final List<String> arguments = new ArrayList<>(List.of(
-            Integer.toString(days), Integer.toString(megabytesPerDay), Long.toString(instance.settings().chainId())));
+            Integer.toString(days), Integer.toString(megabytesPerDay), Long.toString(instance.settings().chainId()),
+            new EventArchiveLink(instance).folder().toString(),
+            instance.defaults().valueOf(ChangedDefault.ARCHIVE_COMPRESSION)));
         IntStream.range(0, instance.settings().ports().nodes().size())
             .forEach((node) -> arguments.add(instance.data(Instance.node(node)).toString()));
         if (0 != Foreground.attached("ageing", ToolCommandFactory.ager(sources, arguments)))

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Runs an operator's commands on a stopped exchange, as the manual has them, and measures each operation. */
 final class OperationRunner
@@ -45,7 +44,7 @@ final class OperationRunner
         this.hasStores = hasStores;
         this.progress = progress;
         commands = new CommandRunner(instance.log("operations"), TIMEOUT_MS);
-        backups = instance.dir().resolve("backups");
+        backups = UpkeepRunner.mountedBackups(instance);
         // What the stores read depends on their compactions, and not on the operation.
         meter = new UsageMeter(() -> instance.processNames().stream()
             .filter((name) -> !Instance.STORES.contains(name))
@@ -70,17 +69,21 @@ final class OperationRunner
         measure("new gateway", () -> up("--gateways=2"));
         up("--gateways=1");
 
-        UncheckedIo.run(() -> Files.createFile(Files.createDirectories(backups).resolve("lockstep-backups")));
         measureSecond("daily backup", "backup", backups.toString(), "--keep=2", "--mounted");
         if (hasStores)
         {
-            measureSecond("daily verify", "verify", "--checkpoints=" + instance.dir().resolve("checkpoints"));
+            measureSecond(
+                "daily verify", "verify", "--checkpoints=" + instance.dir().resolve(UpkeepRunner.CHECKPOINTS));
         }
         // The restore loses these trades.
         trade();
         measure("restore", () -> recover("restore", newestBackup().toString()));
         measure("new standby", () -> up("--standby"));
         measure("promotion", () -> recover("promote"));
+        if (hasStores)
+        {
+            lockstep("verify", "--checkpoints=" + instance.dir().resolve(UpkeepRunner.CHECKPOINTS));
+        }
         return usages;
     }
 
@@ -133,12 +136,12 @@ final class OperationRunner
     {
         final Usage usage = meter.measure(action);
         usages.put(operation, usage);
-        progress.say(operation + ": " + usage.durationMs() + " ms, " + (usage.readBytes() >> 20) + " MB read");
+        progress.say(operation + ": " + usage.durationMs() + " ms, " + (usage.readBytes() >> 20) + " MB read, and " +
+            (usage.backgroundBytes() >> 20) + " MB of history in the background");
     }
 
     private void lockstep(final String... arguments)
     {
-        commands.lockstep(
-            Stream.concat(Stream.of(arguments), Stream.of("--dir=" + instance.dir())).toArray(String[]::new));
+        commands.lockstepIn(instance, arguments);
     }
 }

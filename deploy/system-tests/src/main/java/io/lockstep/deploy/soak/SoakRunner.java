@@ -8,6 +8,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.parts.ExchangeParts;
+import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.OverrideReporter;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.ToolCommandFactory;
@@ -16,6 +17,7 @@ import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.soak.UsageMeter.Usage;
+import io.lockstep.util.UncheckedIo;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -41,6 +43,7 @@ public final class SoakRunner implements IntSupplier
 
     private final CommandSpec spec;
     private final SoakOptions options;
+    private final Progress progress = new Progress(System.out);
 
     public SoakRunner(final CommandSpec spec, final SoakOptions options)
     {
@@ -67,23 +70,48 @@ public final class SoakRunner implements IntSupplier
         }
         PrometheusProcess.require();
         final TemporaryExchange own = new TemporaryExchange(sources, instance).defaults(options.defaults());
-        final Progress progress = new Progress(System.out);
         DirectoryTree.delete(metrics);
         progress.say("starting a temporary exchange; log: " + own.log());
-        return own.use(InstanceSettings.create(Ports.pickFree(), options.profile()).withMarket(1), (exchange) ->
+        // The daily commands lock the instance themselves.
+        return own.useUnlocked(InstanceSettings.create(Ports.pickFree(), options.profile()).withMarket(1), (exchange) ->
         {
-            write(instance.ownSettings(Instance.NODE), NODE_SETTINGS);
-            write(folder.resolve("load.log"), "");
-            if (options.age().days() > 0)
+            final SmallDisks disks = new SmallDisks(instance, options.upkeep().diskMegabytes());
+            try
             {
-                AgedInstance.fill(sources, instance, options.age().days(), options.age().megabytesPerDay());
+                start(sources, instance, exchange);
+                OverrideReporter.ofTemporaryExchange(instance, exchange.runningNames()).forEach(progress::say);
+                write(folder.resolve("load.log"), "");
+                try (FolderExporter folders = new FolderExporter(instance))
+                {
+                    final Path config = instance.config("prometheus-soak.yml");
+                    write(config, UncheckedIo.get(() -> Files.readString(instance.config("prometheus.yml"))) +
+                        folders.job());
+                    return PrometheusProcess.during(config, metrics, folder.resolve("prometheus.log"),
+                        (prometheus) -> tradeAndReport(sources, instance, exchange, prometheus, folder));
+                }
             }
-            exchange.up(new TreeSet<>(instance.processNames()));
-            OverrideReporter.ofTemporaryExchange(instance, exchange.runningNames()).forEach(progress::say);
-            return PrometheusProcess.during(
-                instance.config("prometheus.yml"), metrics, folder.resolve("prometheus.log"),
-                (prometheus) -> tradeAndReport(sources, instance, progress, prometheus, folder));
+            finally
+            {
+                exchange.down();
+                disks.close();
+            }
         }) ? 0 : 1;
+    }
+
+    private void start(final SourceTree sources, final Instance instance, final LocalExchange exchange)
+    {
+        final int dayMinutes = options.upkeep().dayMinutes();
+        write(instance.ownSettings(Instance.NODE),
+            0 == dayMinutes ? NODE_SETTINGS : UpkeepRunner.nodeSettings(dayMinutes));
+        if (options.age().days() > 0)
+        {
+            AgedInstance.fill(sources, instance, options.age().days(), options.age().megabytesPerDay());
+        }
+        else if (0 != dayMinutes)
+        {
+            AgedInstance.addArchive(instance);
+        }
+        exchange.up(new TreeSet<>(instance.processNames()));
     }
 
     private int compareOperations(final SourceTree sources, final Instance instance)
@@ -107,26 +135,35 @@ public final class SoakRunner implements IntSupplier
             write(instance.ownSettings(Instance.NODE), "scrub.mb.per.second=0\n");
             AgedInstance.fill(sources, instance, days, options.age().megabytesPerDay());
             usages.putAll(
-                new OperationRunner(instance, exchange, options.age().hasStores(), new Progress(System.out)).run());
+                new OperationRunner(instance, exchange, options.age().hasStores(), progress).run());
             return true;
         });
         return usages;
     }
 
     private boolean tradeAndReport(
-        final SourceTree sources, final Instance instance, final Progress progress, final URI prometheus,
+        final SourceTree sources,
+        final Instance instance,
+        final LocalExchange exchange,
+        final URI prometheus,
         final Path folder)
     {
         progress.say("trading; metrics: " + prometheus);
+        final UpkeepRunner upkeep = new UpkeepRunner(instance, exchange, progress, options.upkeep().dayMinutes());
+        if (0 != options.upkeep().dayMinutes())
+        {
+            upkeep.start();
+        }
         final int failed = new LoadGenerator(
             new ExchangeParts(sources, instance), progress, folder.resolve("load.log"), options.rate())
             .run(TimeUnit.MINUTES.toSeconds(options.minutes()), !options.isSteady());
         progress.say("phases with an unanswered order: " + failed);
+        final int failedSteps = upkeep.finish();
         final int code = Foreground.run("report", new ProcessBuilder(
             ToolCommandFactory.soakReport(sources, prometheus, options.minutes(), options.isSteady(), folder))
                 .inheritIO(),
             Await.TIMEOUT_MS);
-        return 0 == failed && 0 == code;
+        return 0 == failed && 0 == failedSteps && 0 == code;
     }
 
     private static void write(final Path file, final String text)

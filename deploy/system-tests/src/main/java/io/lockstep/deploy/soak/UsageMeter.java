@@ -1,5 +1,6 @@
 package io.lockstep.deploy.soak;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,18 +21,21 @@ import java.util.stream.Stream;
  */
 final class UsageMeter
 {
-    private static final long SAMPLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SAMPLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long KIB = 1024;
+    private static final Set<String> BACKGROUND_THREADS = Set.of("history-fetcher", "frame-server", "event-archiver");
 
     private final Supplier<List<Long>> servers;
     private final Map<Long, Long> readBytesByPid = new HashMap<>();
+    private final Map<Path, Long> backgroundBytesByThread = new HashMap<>();
     private long peakBytes;
 
     /**
      * @param readBytes by {@code read} and its variants, whether from the page cache or from the disk.
      * @param peakBytes the highest sum of the processes' anonymous resident memory.
+     * @param backgroundBytes what the threads that move older events have read. Nothing waits for them.
      */
-    record Usage(long durationMs, long readBytes, long peakBytes)
+    record Usage(long durationMs, long readBytes, long peakBytes, long backgroundBytes)
     {
     }
 
@@ -44,9 +48,11 @@ final class UsageMeter
     Usage measure(final Runnable operation)
     {
         readBytesByPid.clear();
+        backgroundBytesByThread.clear();
         peakBytes = 0;
         sample();
-        final long earlierBytes = readBytes();
+        final long earlierBytes = sum(readBytesByPid);
+        final long earlierBackgroundBytes = sum(backgroundBytesByThread);
         final long beginNs = System.nanoTime();
         final CompletableFuture<Void> done = CompletableFuture.runAsync(operation);
         while (!done.isDone())
@@ -56,13 +62,27 @@ final class UsageMeter
         }
         done.join();
         sample();
-        return new Usage(
-            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs), readBytes() - earlierBytes, peakBytes);
+        final long backgroundBytes = sum(backgroundBytesByThread) - earlierBackgroundBytes;
+        return new Usage(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs),
+            sum(readBytesByPid) - earlierBytes - backgroundBytes, peakBytes, backgroundBytes);
     }
 
-    private long readBytes()
+    private static long sum(final Map<?, Long> bytes)
     {
-        return readBytesByPid.values().stream().mapToLong(Long::longValue).sum();
+        return bytes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private void sampleThreads(final long pid)
+    {
+        final File[] threads = process(pid).resolve("task").toFile().listFiles();
+        for (final File thread : null == threads ? new File[0] : threads)
+        {
+            final Path folder = thread.toPath();
+            if (lines(folder.resolve("comm")).stream().anyMatch(BACKGROUND_THREADS::contains))
+            {
+                backgroundBytesByThread.merge(folder, field(folder, "io", "rchar:"), Math::max);
+            }
+        }
     }
 
     private void sample()
@@ -70,24 +90,35 @@ final class UsageMeter
         final ProcessHandle self = ProcessHandle.current();
         final List<Long> pids = servers.get();
         Stream.concat(pids.stream(), Stream.of(self.pid()))
-            .forEach((pid) -> readBytesByPid.merge(pid, field(pid, "io", "rchar:"), Math::max));
+            .forEach((pid) -> readBytesByPid.merge(pid, field(process(pid), "io", "rchar:"), Math::max));
+        pids.forEach(this::sampleThreads);
         final Set<Long> all =
             Stream.concat(pids.stream(), self.descendants().map(ProcessHandle::pid)).collect(Collectors.toSet());
-        peakBytes = Math.max(peakBytes, KIB * all.stream().mapToLong((pid) -> field(pid, "status", "RssAnon:")).sum());
+        peakBytes = Math.max(
+            peakBytes, KIB * all.stream().mapToLong((pid) -> field(process(pid), "status", "RssAnon:")).sum());
+    }
+
+    private static Path process(final long pid)
+    {
+        return Path.of("/proc", Long.toString(pid));
     }
 
     /** Returns 0 for a process that has just exited. */
-    private static long field(final long pid, final String file, final String name)
+    private static long field(final Path task, final String file, final String name)
+    {
+        return lines(task.resolve(file)).stream().filter((line) -> line.startsWith(name))
+            .mapToLong((line) -> Long.parseLong(line.replaceAll("\\D", ""))).sum();
+    }
+
+    private static List<String> lines(final Path file)
     {
         try
         {
-            return Files.readAllLines(Path.of("/proc", Long.toString(pid), file)).stream()
-                .filter((line) -> line.startsWith(name))
-                .mapToLong((line) -> Long.parseLong(line.replaceAll("\\D", ""))).sum();
+            return Files.readAllLines(file);
         }
         catch (final IOException ex)
         {
-            return 0;
+            return List.of();
         }
     }
 }

@@ -27,7 +27,8 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
 
     /** The options of {@code soak}. The report directory and the defaults are null if not given. */
     public record SoakOptions(
-        int minutes, int rate, Profile profile, boolean isSteady, Path report, Defaults defaults, AgeOptions age)
+        int minutes, int rate, Profile profile, boolean isSteady, Path report, Defaults defaults, AgeOptions age,
+        UpkeepOptions upkeep)
     {
     }
 
@@ -36,6 +37,11 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
     {
         /** The old exchange of a comparison has this many times the history of the young one. */
         public static final int FACTOR = 10;
+    }
+
+    /** Each is 0 if its option is not given. */
+    public record UpkeepOptions(int dayMinutes, int diskMegabytes)
+    {
     }
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "120",
@@ -78,6 +84,15 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
     @Option(names = "--no-stores", description = "With --operations: run without Cassandra, Kafka and the bridge.")
     private boolean hasNoStores;
 
+    @Option(names = "--day-minutes", paramLabel = "N", defaultValue = "0",
+        description = "Shorten the days to N minutes. Each then has a backup and a verify, and every third a fault. " +
+            "The nodes keep the events of three days, and archive the rest.")
+    private int dayMinutes;
+
+    @Option(names = "--disk-mb", paramLabel = "N", defaultValue = "0",
+        description = "Give each node a tmpfs of this size. Requires root.")
+    private int diskMegabytes;
+
     @Override
     public Integer call()
     {
@@ -89,8 +104,14 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
         require(megabytesPerDay >= 0 && megabytesPerDay <= MAX_MEGABYTES_PER_DAY,
             "--mb-per-day: must be 0 to " + MAX_MEGABYTES_PER_DAY + ", not " + megabytesPerDay);
         require(comparesOperations || !hasNoStores, "--no-stores: needs --operations");
+        require(dayMinutes >= 0 && dayMinutes <= minutes,
+            "--day-minutes: must be 0 to " + minutes + ", the value of --minutes, not " + dayMinutes);
+        require(diskMegabytes >= 0, "--disk-mb: must be 0 or more, not " + diskMegabytes);
+        require(!comparesOperations || 0 == dayMinutes + diskMegabytes,
+            "--operations: cannot be used with --day-minutes or --disk-mb");
         final AgeOptions age = new AgeOptions(ageDays, megabytesPerDay, comparesOperations, !hasNoStores);
         return SystemTestLoader.run("io.lockstep.deploy.soak.SoakRunner", spec,
-            new SoakOptions(minutes, rate, profile, isSteady, report, defaults.release(), age));
+            new SoakOptions(minutes, rate, profile, isSteady, report, defaults.release(), age,
+                new UpkeepOptions(dayMinutes, diskMegabytes)));
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.deploy.instance.DirectoryTree;
+import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -55,6 +56,12 @@ public final class CommandRunner
     public void lockstep(final String... arguments)
     {
         run(Stream.concat(Stream.of(LauncherScript.program()), Stream.of(arguments)).toList());
+    }
+
+    /** As {@link #lockstep}, for a local instance. */
+    public void lockstepIn(final Instance instance, final String... arguments)
+    {
+        lockstep(Stream.concat(Stream.of(arguments), Stream.of("--dir=" + instance.dir())).toArray(String[]::new));
     }
 
     /** Returns the output, whatever the exit code. */
