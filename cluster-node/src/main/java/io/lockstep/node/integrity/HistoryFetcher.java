@@ -149,8 +149,8 @@ public final class HistoryFetcher extends StoppableLoop
         status.onMissingHistory(start - wanted);
         if (!downloader.download(events, Math.max(base, wanted), sources(events)))
         {
-            throw new IOException("no running node or event archive has those before position " + start + ". If a backup has them, " +
-                "run: ln -s FOLDER " + storage.dataDir().resolve(FrameRepairer.EXTRA_SOURCE) +
+            throw new IOException("no running node or event archive has those before position " + start +
+                ". If a backup has them, run: ln -s FOLDER " + storage.dataDir().resolve(FrameRepairer.EXTRA_SOURCE) +
                 ". To go on without them, delete " + marker.file());
         }
         if (isStopped())

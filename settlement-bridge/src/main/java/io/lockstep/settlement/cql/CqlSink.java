@@ -1,7 +1,6 @@
 package io.lockstep.settlement.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.lockstep.client.Checkpoint;
@@ -647,7 +646,7 @@ public final class CqlSink implements EventSink
             }
             if (!range.isAll() && 1 == range.number())
             {
-                writeCommonProgress();
+                CommonProgressWriter.write(store, projections, runner);
             }
         }
         catch (final SinkHaltedException ex)
@@ -718,39 +717,6 @@ public final class CqlSink implements EventSink
             }
         }
         return changeCount == repairedChangeCount;
-    }
-
-    /** Writes the progress and coverage common to all shards. Readers use only these rows. */
-    private void writeCommonProgress() throws InterruptedException
-    {
-        final StoreProgress progress;
-        try
-        {
-            progress = store.progress();
-        }
-        catch (final DriverException ex)
-        {
-            if (CqlSessions.isPermanent(ex))
-            {
-                throw ex;
-            }
-            LOG.debug("common progress waits for the next check: {}", ex.toString());
-            return;
-        }
-        final List<Row> coverage = projections.commonCoverage(progress);
-        if (null != coverage)
-        {
-            runner.run(coverage.stream().map(statements::bind).toList());
-            for (final String id : List.of(TRADES, MAIN, SYNCED))
-            {
-                final Row common = progress.common(id, nodes.current().name(), Instant.now());
-                if (null != common)
-                {
-                    runner.send(statements.bind(common));
-                }
-            }
-            runner.await();
-        }
     }
 
     private void closeWriter()
