@@ -117,7 +117,8 @@ public final class ClusterConnection implements AutoCloseable
         final SnapshotFetcher nodes =
             new SnapshotFetcher(settings.archives(), settings.egressHost(), driver.aeronDirectoryName(), key);
         final BackfillWindow window = !settings.isBackfillBounded() ? null :
-            new BackfillWindow(settings.reportRetentionNs(), new EventLocator(nodes, settings.egressHost())::locate);
+            new BackfillWindow(settings.reportRetentionNs(),
+                new EventLocator(nodes, settings.egressHost(), settings.eventArchive())::locate);
         return new ModelLoader(
             settings.modelFile(), nodes::newest, ModelLoader.MAX_EVENTS_TO_READ, Runtime.getRuntime().maxMemory(),
             window);

@@ -10,13 +10,23 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.cluster.BackfillWindow.Start;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
+import io.lockstep.sbe.archive.EventArchive;
+import io.lockstep.sbe.archive.EventFile;
+import io.lockstep.sbe.archive.EventFileName;
 import io.lockstep.sbe.event.EventHeaderDecoder;
 import io.lockstep.util.Recording;
+import io.lockstep.util.UncheckedIo;
 import org.agrona.collections.MutableReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,6 +40,7 @@ import static io.lockstep.sbe.EventStream.TERM_LENGTH;
  */
 final class EventLocator
 {
+    private static final Logger LOGGER = LoggerFactory.getLogger(EventLocator.class);
     private static final int REPLAY_STREAM_ID = EventStream.STREAM_ID + 1;
     /** The search ends once it adds at most this fraction to the events after the time. */
     private static final int TOLERANCE_DIVISOR = 16;
@@ -40,19 +51,22 @@ final class EventLocator
 
     private final SnapshotFetcher nodes;
     private final String responseHost;
+    private final Path eventArchive;
 
     /** The first event of a term. */
     record Probe(Checkpoint after, long timeNs)
     {
     }
 
-    EventLocator(final SnapshotFetcher nodes, final String responseHost)
+    /** @param eventArchive null for none. */
+    EventLocator(final SnapshotFetcher nodes, final String responseHost, final Path eventArchive)
     {
+        this.eventArchive = eventArchive;
         this.nodes = nodes;
         this.responseHost = responseHost;
     }
 
-    /** A start shortly before a cluster time, or else the node's oldest. Null once it is stopped. */
+    /** A start shortly before a cluster time, or else the oldest one. Null once it is stopped. */
     Start locate(final long timeNs, final BooleanSupplier isStopped)
     {
         // All nodes have the same events at the same positions, so the search continues after a failure.
@@ -71,8 +85,44 @@ final class EventLocator
             final LongFunction<Probe> probe = (term) -> probes.computeIfAbsent(term, (key) ->
                 read(archive, events.id(), Math.max(events.startPosition(), term * TERM_LENGTH), endPosition));
             final long lastTerm = (endPosition - 1) / TERM_LENGTH;
-            return search(Math.min(firstTerm, lastTerm), lastTerm, timeNs, probe);
+            final Start start = search(Math.min(firstTerm, lastTerm), lastTerm, timeNs, probe);
+            return start.isClipped() && null != eventArchive && firstTerm <= lastTerm ?
+                searchArchive(new EventArchive(eventArchive), firstTerm, probe.apply(firstTerm), timeNs) : start;
         });
+    }
+
+    /**
+     * Goes back from a node's oldest term in steps that double, as after a restore whose older events have not arrived.
+     */
+    static Start searchArchive(final EventArchive archive, final long endTerm, final Probe end, final long timeNs)
+    {
+        try
+        {
+            for (long count = 1; true; count *= 2)
+            {
+                final List<EventFileName> files = List.copyOf(
+                    archive.historyAfterLastGap(Math.max(0, endTerm - count), endTerm, end.after().chainHash()));
+                final long firstTerm = endTerm - files.size();
+                final LongFunction<Probe> probes = (term) -> endTerm == term ? end :
+                    firstOf(UncheckedIo.get(() -> archive.read(files.get((int)(term - firstTerm)))));
+                if (files.size() < count || probes.apply(firstTerm).timeNs() <= timeNs)
+                {
+                    return search(firstTerm, endTerm, timeNs, probes);
+                }
+            }
+        }
+        catch (final IOException | UncheckedIOException ex)
+        {
+            LOGGER.warn("the backfill begins with the nodes' oldest event for now: {}", ex.getMessage());
+            return new Start(end.after(), true);
+        }
+    }
+
+    private static Probe firstOf(final EventFile file)
+    {
+        file.next();
+        return new Probe(new Checkpoint(file.name().firstSeq(), file.position(), file.name().firstHash()),
+            new EventView().wrap(file.buffer(), file.offset()).header().clusterTimeNs());
     }
 
     static Start search(final long firstTerm, final long lastTerm, final long timeNs, final LongFunction<Probe> probes)
