@@ -11,7 +11,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** The steps of {@code restore} and {@code drill} that come before a backup is prepared. */
@@ -45,6 +47,14 @@ public final class BackupReader
         final String last = path.getFileName().toString();
         final boolean isNamed = BackupStore.NAME.matcher(last).matches();
         final Path workDir = DurableFiles.unfinished(target);
+        for (final Path earlier : List.of(target, workDir.resolve("backup")))
+        {
+            if (null != tail.archive() && HistorySplit.lacksHistory(earlier, tail.archive()))
+            {
+                // Without its mark, the download begins anew.
+                Files.deleteIfExists(earlier.resolve("source"));
+            }
+        }
         new S3Store(new S3Client(isNamed ? path.getParent().toString() : location, environment), workDir)
             .fetch(isNamed ? last : null, target, System.out::println, (backup) ->
             {

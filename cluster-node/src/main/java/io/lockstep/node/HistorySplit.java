@@ -13,6 +13,7 @@ import io.lockstep.util.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -68,6 +69,26 @@ record HistorySplit(StoredRecording events, long position, boolean isArchived)
         }
     }
 
+    /** Whether a folder's older events were left out, and the archive no longer has them. */
+    static boolean lacksHistory(final Path folder, final Path archive)
+    {
+        final OptionalLong wanted = new HistoryMarker(folder).read();
+        try
+        {
+            if (wanted.isPresent())
+            {
+                final StoredRecording events =
+                    CatalogImage.read(folder.resolve(StorageContext.ARCHIVE_FOLDER)).newestEvents();
+                ArchiveFrameSource.files(new EventArchive(archive), events, wanted.getAsLong(), events.startPosition());
+            }
+            return false;
+        }
+        catch (final IOException ex)
+        {
+            return true;
+        }
+    }
+
     boolean isLeftOut(final Path file)
     {
         final String[] name = file.getFileName().toString().split("[-.]");
@@ -91,7 +112,7 @@ record HistorySplit(StoredRecording events, long position, boolean isArchived)
         UncheckedIo.run(() ->
             CatalogImage.read(copy.resolve(StorageContext.ARCHIVE_FOLDER)).storeStartPosition(events.id(), position));
         progress.accept(((position - events.startPosition()) >> 20) + " MiB of older events are left out. " +
-            (isArchived ? "The nodes fetch them in the background, and the event archive has them" : "KEEP " +
+            (isArchived ? "The nodes fetch them from the event archive in the background" : "KEEP " +
             events.files().archiveDir().getParent() + " until each node's /status has missingHistoryBytes 0. One " +
             "node must be able to read it at that path, or through a link repair-from in its data.dir"));
     }

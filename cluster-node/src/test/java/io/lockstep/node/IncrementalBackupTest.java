@@ -235,6 +235,10 @@ class IncrementalBackupTest
             assertRestores(dir.resolve("fetched"));
             restore(dir.resolve("tail"));
             awaitAllEvents();
+
+            BackupReader.fetch(BUCKET, dir.resolve("tail"), new TailOptions(false, dir.resolve("not-mounted")),
+                s3.environment(TestS3Server.SECRET));
+            assertWhole(dir.resolve("tail"));
         }
     }
 

@@ -7,8 +7,6 @@ import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.sbe.archive.EventFile;
 import io.lockstep.sbe.archive.EventFileName;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,13 +15,12 @@ import java.util.List;
 /** Makes the frames of older events from the event archive's files. Calls block for as long as the store does. */
 public final class ArchiveFrameSource implements FrameSource
 {
-    private static final Logger LOG = LoggerFactory.getLogger(ArchiveFrameSource.class);
-
     private final EventArchive archive;
     private final StoredRecording events;
     /** Its current event is the first that no answer has had. */
     private EventFile file;
     private long nextPosition = -1;
+    private String failure = "";
 
     /** @param events the recording whose start the frames precede. */
     ArchiveFrameSource(final EventArchive archive, final StoredRecording events)
@@ -64,9 +61,15 @@ public final class ArchiveFrameSource implements FrameSource
         }
         catch (final IOException ex)
         {
-            LOG.debug("the event archive lacks position {}: {}", request.from(), ex.getMessage());
+            failure = "; " + ex.getMessage();
             return Answer.of(Outcome.ABSENT);
         }
+    }
+
+    /** Why the archive has not answered, after a semicolon; empty if it has. */
+    String failure()
+    {
+        return failure;
     }
 
     /** Returns whether a frame begins at the position. */

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -147,9 +148,14 @@ public final class HistoryFetcher extends StoppableLoop
         }
 
         status.onMissingHistory(start - wanted);
-        if (!downloader.download(events, Math.max(base, wanted), sources(events)))
+        final List<FrameSource> sources = sources();
+        final Optional<ArchiveFrameSource> archived =
+            Optional.ofNullable(eventArchive).map((store) -> new ArchiveFrameSource(store, events));
+        archived.ifPresent(sources::add);
+        if (!downloader.download(events, Math.max(base, wanted), sources))
         {
-            throw new IOException("no running node or event archive has those before position " + start +
+            throw new IOException("no running node has those before position " + start +
+                archived.map(ArchiveFrameSource::failure).orElse("") +
                 ". If a backup has them, run: ln -s FOLDER " + storage.dataDir().resolve(FrameRepairer.EXTRA_SOURCE) +
                 ". To go on without them, delete " + marker.file());
         }
@@ -169,17 +175,13 @@ public final class HistoryFetcher extends StoppableLoop
     }
 
     /** The folder that was restored has the events up to the restore, if this host can read it. */
-    private List<FrameSource> sources(final StoredRecording events)
+    private List<FrameSource> sources()
     {
         final List<FrameSource> sources = new ArrayList<>(FrameRepairer.withExtra(storage.dataDir(), peers));
         RestoreManifest.read(storage.dataDir())
             .filter((restore) -> !restore.backup().isEmpty() && Files.isDirectory(Path.of(restore.backup())))
             .ifPresent((restore) -> sources.add(
             new FolderFrameSource(Path.of(restore.backup()), (segment) -> {}, restore.lastCommonEventPosition())));
-        if (null != eventArchive)
-        {
-            sources.add(new ArchiveFrameSource(eventArchive, events));
-        }
         return sources;
     }
 

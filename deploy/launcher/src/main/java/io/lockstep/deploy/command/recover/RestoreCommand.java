@@ -204,7 +204,7 @@ public final class RestoreCommand extends InstanceCommand
         require(Stream.of(node, bridge, gateway).allMatch(Objects::isNull),
             "FOLDER: is not prepared; do that once with --into");
         final Path parent;
-        List<String> trimming = tail;
+        List<String> trimming = tail.contains("--tail") ? List.of() : tail;
         if (isHost)
         {
             // This creates the folder on a new host.
