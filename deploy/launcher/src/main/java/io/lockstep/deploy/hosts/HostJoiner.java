@@ -76,9 +76,7 @@ public final class HostJoiner
             converge(WireGuard.UNIT, system.hasAddress(ownAddress) ? "reload" : "restart",
                 List.of(at(HostFiles.TUNNEL)));
         }
-        final UpkeepInstaller upkeep = new UpkeepInstaller(system, bundle);
-        upkeep.installDropIns(this::report);
-        upkeep.timers().forEach((timer) -> converge(timer, "restart", List.of()));
+        new UpkeepInstaller(system, bundle).installDropIns(this::report);
     }
 
     /** Starts the host's processes, and does not wait until they are ready. Returns those that it has (re)started. */
@@ -97,7 +95,14 @@ public final class HostJoiner
                 started.add(role);
             }
         }
+        scheduleJobs();
         return started;
+    }
+
+    /** Not before the processes run: a site that waits for a promotion must leave the other's backups alone. */
+    private void scheduleJobs()
+    {
+        new UpkeepInstaller(system, bundle).timers().forEach((timer) -> converge(timer, "restart", List.of()));
     }
 
     /** Only before the first start on this host, so that a bundle does not take a lost disk for a new one. */

@@ -163,7 +163,8 @@ public final class HostRestorer
         return TailPolicy.options(ClusterDescription.in(host.settingsDir())
             .filter((cluster) -> Boolean.parseBoolean(
                 cluster.overrides(Role.NODE).getOrDefault(key.key(), cluster.defaults().valueOf(key))))
-            .flatMap((cluster) -> cluster.destination(ClusterDescription.EVENT_ARCHIVE)).map(Path::of).orElse(null));
+            .flatMap((cluster) -> Optional.ofNullable(cluster.overrides(Role.NODE).get("events.archive.dir"))
+                .or(() -> cluster.destination(ClusterDescription.EVENT_ARCHIVE))).map(Path::of).orElse(null));
     }
 
     /** Prints the commands for the other hosts. */
@@ -206,6 +207,10 @@ public final class HostRestorer
             progress.say(isRecorder ? RestoreProcedure.REVIEW_ADVICE : "this host waits for the review");
             return exitCode;
         }
+        // Hosts that were installed with --no-start have had no timers.
+        final String name = HostFiles.properties(at(HostFiles.IDENTITY)).get("name");
+        ClusterDescription.in(host.settingsDir()).ifPresent((cluster) -> UpkeepInstaller.timers(cluster, name)
+            .forEach((timer) -> system.require(SYSTEMCTL, "enable", "--now", timer)));
         if (isDue(Role.BRIDGE, id))
         {
             progress.say("this host's bridge stays stopped until the opening");

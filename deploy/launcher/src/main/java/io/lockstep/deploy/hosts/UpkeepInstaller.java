@@ -58,9 +58,17 @@ final class UpkeepInstaller
     /** The timers that this host must run. */
     List<String> timers()
     {
+        return timers(cluster, bundle.host());
+    }
+
+    static List<String> timers(final ClusterDescription cluster, final String host)
+    {
         final List<String> timers = new ArrayList<>();
-        backupDestination().ifPresent((destination) -> timers.add(BACKUP_TIMER));
-        if (cluster.values().containsKey(BACKUP_TO) && isFirst(Role.BRIDGE))
+        if (cluster.destination(BACKUP_TO).isPresent() && 0 == cluster.hosts(Role.NODE).indexOf(host))
+        {
+            timers.add(BACKUP_TIMER);
+        }
+        if (cluster.values().containsKey(BACKUP_TO) && 0 == cluster.hosts(Role.BRIDGE).indexOf(host))
         {
             timers.add(VERIFY_TIMER);
         }
@@ -110,11 +118,6 @@ final class UpkeepInstaller
 
     private Optional<String> backupDestination()
     {
-        return cluster.destination(BACKUP_TO).filter((destination) -> isFirst(Role.NODE));
-    }
-
-    private boolean isFirst(final Role role)
-    {
-        return 0 == cluster.hosts(role).indexOf(bundle.host());
+        return cluster.destination(BACKUP_TO).filter((destination) -> timers().contains(BACKUP_TIMER));
     }
 }

@@ -90,6 +90,8 @@ class HostJoinerTest
         final Path backupDropIn = host.at(UpkeepInstaller.dropIn("lockstep-backup.service"));
         final Bundle bundle =
             bundle(shared().hosts(Role.BRIDGE, List.of("n0")).eventArchive("/mnt/events").backupTo("/mnt/backups"));
+        new HostJoiner(host, bundle, (line) -> {}).install();
+        assertTrue(host.enabled.stream().noneMatch((unit) -> unit.endsWith(".timer")), "a held site has no jobs");
         host.join(bundle);
 
         assertTrue(host.enabled.containsAll(Set.of(UpkeepInstaller.BACKUP_TIMER, UpkeepInstaller.VERIFY_TIMER)));

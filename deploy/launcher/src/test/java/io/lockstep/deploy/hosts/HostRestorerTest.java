@@ -139,6 +139,20 @@ class HostRestorerTest
     }
 
     @Test
+    void shouldScheduleTheJobsOfASiteThatWasHeld()
+    {
+        host = new FakeHost(dir.resolve("held"), "192.0.2.10");
+        new HostJoiner(host, TestClusters.bundle(dir.resolve("site-b"),
+            TestClusters.full().hosts(Role.BRIDGE, List.of("n0")).backupTo("/mnt/backups"), "n0"), (line) -> {})
+            .install();
+        dataDir = host.at("/var/lib/lockstep/node");
+
+        assertEquals(0, restore(false));
+
+        assertTrue(host.enabled.containsAll(List.of(UpkeepInstaller.BACKUP_TIMER, UpkeepInstaller.VERIFY_TIMER)));
+    }
+
+    @Test
     void shouldStopNothingForARequestThatCannotBeRight()
     {
         leader = Map.of("logPosition", 64L);

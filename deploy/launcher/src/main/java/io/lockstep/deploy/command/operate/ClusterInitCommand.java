@@ -62,7 +62,7 @@ final class ClusterInitCommand extends BaseCommand implements Runnable
     private Integer replication;
 
     @Option(names = "--event-archive", paramLabel = "FOLDER|none",
-        description = "A folder that all hosts but the standby mount. The nodes copy their events there, and keep " +
+        description = "A folder that all hosts mount. The nodes copy their events there, and keep " +
             "three days of them. A first run with --defaults 0.8 needs it.")
     private String eventArchive;
 
