@@ -183,6 +183,8 @@ public final class SettlementConfiguration
         "minimum interval between writes of balances; the positions trades and main trail by as much");
     private static final Setting<Long> BATCH_MAX_EVENTS = KEYS.add(
         "batch.max.events", Rule.number(1, 10_000, "events"), "1000", "maximum events per batch of a sink");
+    private static final Setting<Boolean> VERIFY_SCAN = KEYS.add(ChangedDefault.VERIFY_SCAN, Rule.flag(),
+        "whether verify scans the tables for surplus rows also if it begins at a later event, and has no --surplus");
     private static final Setting<Long> VERIFY_WAIT_MS = KEYS.add(
         "verify.wait.ms", Rule.number(0, 3_600_000, "ms"), "30000", "how long verify waits for the sinks to catch up");
 
@@ -614,6 +616,11 @@ public final class SettlementConfiguration
     public int batchMaxEvents()
     {
         return values.getInt(BATCH_MAX_EVENTS);
+    }
+
+    public boolean doesVerifyScan()
+    {
+        return values.get(VERIFY_SCAN);
     }
 
     public long verifyWaitMs()

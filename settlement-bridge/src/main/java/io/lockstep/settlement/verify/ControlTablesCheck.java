@@ -41,6 +41,7 @@ final class ControlTablesCheck
     private final Set<TableGroup> filling = EnumSet.noneOf(TableGroup.class);
     private long newestSeq;
     private long pagesSeq;
+    private long mainSeq;
 
     ControlTablesCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
     {
@@ -96,6 +97,7 @@ final class ControlTablesCheck
     private void progress(final ControlRow row)
     {
         final long eventSeq = row.eventSeq(CqlSink.MAIN.equals(row.id) ? stream.size() : 0);
+        mainSeq = CqlSink.MAIN.equals(row.id) ? eventSeq : mainSeq;
         pagesSeq = CompactLayout.PROGRESS_ID.equals(row.id) ? eventSeq : pagesSeq;
         GroupPhase.filledGroup(row.id, row.fields.text("nodes")).ifPresent(filling::add);
         if (!filling.isEmpty())
@@ -187,6 +189,11 @@ final class ControlTablesCheck
     {
         return scope.isWhole(CoverageTracker.COMPACT) || !filling.contains(TableGroup.COMPACT) ?
             stream.size() : Math.min(stream.size(), pagesSeq);
+    }
+
+    long mainSeq()
+    {
+        return mainSeq;
     }
 
     long newestSeq()

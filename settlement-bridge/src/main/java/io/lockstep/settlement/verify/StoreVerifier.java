@@ -85,6 +85,11 @@ final class StoreVerifier
         return new RowPresencePolicy(configuration, System::currentTimeMillis);
     }
 
+    long rowCount()
+    {
+        return rows.items();
+    }
+
     /** Returns what was read, for the report. */
     String reads()
     {

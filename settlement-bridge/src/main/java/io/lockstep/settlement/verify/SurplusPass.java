@@ -41,7 +41,9 @@ final class SurplusPass
         final ControlTablesCheck control = new ControlTablesCheck(new StreamCheck("none"), model, scope);
         ControlTablesCheck.TABLES.forEach((table) -> source.scan(table, (row) -> control.onRow(table, row)));
         rowsLeft = maxRows;
-        while (!isComplete() && rowsLeft > 0)
+        // A fill or a rebuild has yet to write rows that the pass would take for missing.
+        final boolean isFilling = scope.isFilling() || control.mainSeq() < model.events();
+        while (!isComplete() && rowsLeft > 0 && !isFilling)
         {
             final Table table = Table.values()[tableIndex];
             if (!ExpectedTables.isHistory(table) || scope.isOmitted(table.group()) || read(source, scope, table))
@@ -54,7 +56,8 @@ final class SurplusPass
 
         final Check progress = new Check("surplus pass");
         progress.countItems(maxRows - rowsLeft);
-        progress.note((isComplete() ? "complete" : "continues in " + Table.values()[tableIndex].cqlName()) +
+        final String state = isFilling ? "waits for the store's fill in " : "continues in ";
+        progress.note((isComplete() ? "complete" : state + Table.values()[tableIndex].cqlName()) +
             ", up to event " + model.events());
         final List<Check> checks = new ArrayList<>(findings);
         if (null != found && !check.isOk())
@@ -80,10 +83,7 @@ final class SurplusPass
             return false;
         }
         verified.reportSurplus(found, table, true, check);
-        if (!scope.isFilling())
-        {
-            verified.reportMissing(found, table, scope, check);
-        }
+        verified.reportMissing(found, table, scope, check);
         if (!check.isOk())
         {
             findings.add(check);

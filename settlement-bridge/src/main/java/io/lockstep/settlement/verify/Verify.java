@@ -29,6 +29,7 @@ public final class Verify
 
     /** A range ends with a command, so the one before --from-event must begin to end somewhat earlier. */
     private static final long COMMAND_MARGIN_EVENTS = 1_000;
+    private static final int SURPLUS_PACE = 4;
 
     private final VerifyCommandLine commandLine;
     private final Set<Integer> leftOut;
@@ -212,6 +213,10 @@ public final class Verify
         {
             return RangeMode.INNER;
         }
+        if (commandLine.configuration.doesVerifyScan() && !commandLine.hasSurplusPass())
+        {
+            return RangeMode.SCAN;
+        }
         if (nodes.isCut() && commandLine.isPartial())
         {
             return RangeMode.CUT;
@@ -256,7 +261,10 @@ public final class Verify
         final CheckpointFolder.Found found = nodes.newestOf(folder);
         final SurplusPass pass =
             null == found ? new SurplusPass(nodes.model()) : folder.restore(found, new SurplusPass(new EventModel()));
-        if (stores.findSurplus(pass, null == commandLine.surplusRows ? Long.MAX_VALUE : commandLine.surplusRows))
+        // A fixed slice would fall ever further behind tables that grow.
+        final long maxRows = null == commandLine.surplusRows ? Long.MAX_VALUE :
+            Math.max(commandLine.surplusRows, 1 == firstSeq ? 0 : SURPLUS_PACE * stores.rowCount());
+        if (stores.findSurplus(pass, maxRows))
         {
             requireStoredEventsRecorded();
             // The newest mark proves the pass's history, also once the events of its first one are purged.
