@@ -116,12 +116,25 @@ public final class CqlSchema
             purgeWithoutRepair(changes, configuration);
             if (!versions.containsKey(CqlSink.MAIN))
             {
+                requireNoLostFork(session, keyspace);
                 putVersion(session, keyspace, CqlSink.MAIN, 0);
             }
         }
         catch (final ConfigurationException ex)
         {
             throw new SinkHaltedException(ex.getMessage());
+        }
+    }
+
+    /** Without the rows of its forks, every new write of a mutable row would lose against the stored one. */
+    private static void requireNoLostFork(final CqlSession session, final String keyspace)
+    {
+        final var main = PagedRowReader.one(session, SimpleStatement.newInstance("SELECT event_seq, " +
+            "WRITETIME(event_seq) FROM " + keyspace + ".settlement_progress WHERE id = ?", CqlSink.MAIN)
+            .setIdempotent(true));
+        if (null != main && WriteTimestamps.isShifted(main.getLong(0), main.getLong(1)))
+        {
+            throw TableWatcher.lossOf(VERSION_TABLE);
         }
     }
 

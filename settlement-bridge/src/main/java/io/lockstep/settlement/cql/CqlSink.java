@@ -11,7 +11,6 @@ import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
-import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -586,14 +584,6 @@ public final class CqlSink implements EventSink
         {
             CqlSchema.dropTables(own, configuration);
         }
-    }
-
-    @Override
-    public boolean undoes(final Callable<Boolean> hasFirstEvent) throws Exception
-    {
-        // An undo of the order tables cannot give a reused client id back to a closed order.
-        return configuration.cqlOmittedGroups().contains(TableGroup.ORDERS) || configuration.isRealignedAtFork() ||
-            !hasFirstEvent.call();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.source.ChainProbe;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.util.StoppableLoop;
 import org.agrona.DirectBuffer;
@@ -57,6 +58,7 @@ final class CurrentStateWriter extends StoppableLoop
     private StatementRunner runner;
     private SinkPosition position;
     private boolean isSeeded;
+    private boolean isProven;
     private boolean isOfUse = true;
 
     /** @param filledSeq supplies the last event whose trades the fill has written. */
@@ -133,6 +135,8 @@ final class CurrentStateWriter extends StoppableLoop
     private boolean seed() throws InterruptedException
     {
         seed.clear();
+        isProven = 0 == inherited.eventSeq() ||
+            null == ChainProbe.mismatch(store.feed().recording(), inherited.checkpoint());
         if (!store.feed().recording().readSnapshot(this::onRecord) || !isOfUse)
         {
             return false;
@@ -173,8 +177,8 @@ final class CurrentStateWriter extends StoppableLoop
 
     private void onBegin(final SnapshotBeginDecoder it) throws InterruptedException
     {
-        // A second seed would take the place of the first one's position, which is not proven yet.
-        final boolean isSame = 0 == inherited.eventSeq() || inherited.eventSeq() == it.eventSeq() &&
+        // A second seed would take the place of the first one's position, which may be of a lost history.
+        final boolean isSame = isProven || inherited.eventSeq() == it.eventSeq() &&
             inherited.checkpoint().chainHash() == it.chainHash();
         isOfUse = isSame && it.eventSeq() - filledSeq.getAsLong() >= minGain();
         if (isOfUse)

@@ -70,6 +70,11 @@ final class RowUndoer
      */
     WriteTimestamps.Stamp plan(final long furthestSeq, final SettlementEvent next, final WriteTimestamps timestamps)
     {
+        if (timestamps.stamps().stream().anyMatch((earlier) -> earlier.sharedSeq() > fork.sharedSeq()))
+        {
+            // No lost event names the rows that carry that fork's number.
+            throw new UndoRejectedException("an earlier undo has restored rows as of a later event than this fork");
+        }
         final StateRestorer state = new StateRestorer(fork, plan);
         final StatisticsRestorer statistics = new StatisticsRestorer(store, plan, fork.sharedSeq());
         final Optional<PageRestorer> pages =

@@ -122,6 +122,12 @@ public record WriteTimestamps(List<Stamp> stamps)
         return null == stamp ? micros : Math.max(micros, stamp.floorMicros + 1 + eventSeq % CompactLayout.BLOCK_EVENTS);
     }
 
+    /** Whether an undo has raised the timestamp of a mutable row that this event has written. */
+    static boolean isShifted(final long eventSeq, final long micros)
+    {
+        return !isWallClock(micros) && micros - RowMapper.MUTABLE_BASE_MICROS - eventSeq >= MARGIN_EVENTS;
+    }
+
     /** The groups' own progress rows have such timestamps. No event number reaches them. */
     static boolean isWallClock(final long micros)
     {

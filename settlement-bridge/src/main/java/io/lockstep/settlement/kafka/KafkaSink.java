@@ -177,12 +177,6 @@ public final class KafkaSink implements EventSink
         deleteTopics(topics);
     }
 
-    @Override
-    public boolean undoes(final Callable<Boolean> hasFirstEvent) throws Exception
-    {
-        return configuration.isRealignedAtFork() || !hasFirstEvent.call();
-    }
-
     /** Kafka cannot truncate a suffix, so the topics begin anew: at the fork, or where they ended before it. */
     @Override
     public void undo(final Fork fork, final SettlementEvent next) throws Exception

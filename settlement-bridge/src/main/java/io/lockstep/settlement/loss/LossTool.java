@@ -7,6 +7,7 @@ import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkCommands;
+import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.sink.ToolCommandLine;
 import io.lockstep.settlement.source.MediaDriverLauncher;
 import org.agrona.CloseHelper;
@@ -375,7 +376,8 @@ public final class LossTool
     @Command(name = "realign", description = "Have the bridge rebuild its journal and both stores.")
     int realign(
         @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
-        @Parameters(index = "1..*", hidden = true) final List<String> ignored) throws IOException
+        @Parameters(index = "1..*", hidden = true) final List<String> ignored,
+        @Option(names = "--again", description = "Also if it was done before.") final boolean isAgain) throws IOException
     {
         openLocked(bridge);
         final List<LossRecord> all = records.all();
@@ -395,23 +397,30 @@ public final class LossTool
             }
         }
         final List<Path> marks = all.stream().filter((record) -> !record.ranges().isEmpty())
-            .map((record) -> record.folder().resolve(LossRecord.REALIGNED)).filter(Files::notExists).toList();
+            .map((record) -> record.folder().resolve(LossRecord.REALIGNED))
+            .filter((mark) -> isAgain || Files.notExists(mark)).toList();
         if (marks.isEmpty())
         {
             out.println("No record needs a rebuild of the stores. To force one: lockstep settlement --help");
             return 0;
         }
         Files.createDirectories(configuration.journalDir());
-        for (final String sink : List.of("kafka", "cql"))
-        {
-            new SinkCommands(configuration.journalDir(), sink).issue(SinkCommands.Command.REBUILD, SinkCommands.UNDO);
-        }
+        final Set<TableGroup> omitted = configuration.cqlOmittedGroups();
+        // An undo of the wide layout's orders is not exact, and release 0.7.0 cannot write the store after one.
+        final boolean hasOnlyPages = omitted.contains(TableGroup.ORDERS) && !omitted.contains(TableGroup.COMPACT);
+        realign("kafka", configuration.isRealignedAtFork());
+        realign("cql", configuration.isRealignedAtFork() || hasOnlyPages);
         for (final Path mark : marks)
         {
-            Files.createFile(mark);
+            Files.write(mark, new byte[0]);
         }
         out.println("The bridge rebuilds Kafka's topics and the CQL store as soon as it runs.");
-        out.println("Where it can, it undoes only the lost events. Its log says which way each store takes.");
         return 0;
+    }
+
+    private void realign(final String sink, final boolean isUndo)
+    {
+        new SinkCommands(configuration.journalDir(), sink)
+            .issue(SinkCommands.Command.REBUILD, isUndo ? SinkCommands.UNDO : "");
     }
 }

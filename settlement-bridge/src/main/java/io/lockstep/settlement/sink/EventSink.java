@@ -3,7 +3,6 @@ package io.lockstep.settlement.sink;
 import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /**
  * Writes events, in order, to a store that also records the sink's position. Called by one thread.
@@ -145,12 +144,6 @@ public interface EventSink extends AutoCloseable
      * @param what the topics to delete, or empty for everything.
      */
     void wipe(String what) throws Exception;
-
-    /** Returns whether {@link #undo} should be tried after a restore, in place of a rebuild from event 1. */
-    default boolean undoes(final Callable<Boolean> hasFirstEvent) throws Exception
-    {
-        return false;
-    }
 
     /**
      * Removes a lost history from the store, so that the sink continues with the cluster's. It is idempotent. The sink

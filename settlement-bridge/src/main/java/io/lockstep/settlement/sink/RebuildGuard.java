@@ -67,18 +67,6 @@ final class RebuildGuard
         }
     }
 
-    boolean hasFirstEvent() throws Exception
-    {
-        try
-        {
-            return null != eventAfter(SinkPosition.EMPTY);
-        }
-        catch (final TailHaltedException ex)
-        {
-            return false;
-        }
-    }
-
     /**
      * @throws TailHaltedException if the nodes cannot continue from the position.
      * @throws IllegalStateException if no node answers.

@@ -255,7 +255,7 @@ public final class SinkRunner extends StoppableLoop
         final String rebuild = commands.read(SinkCommands.Command.REBUILD);
         if (null != rebuild)
         {
-            restart("is wiped and rebuilt: " + rebuild);
+            restart(SinkCommands.UNDO.equals(rebuild) ? "undoes a lost history" : "is wiped and rebuilt: " + rebuild);
             new StoreRebuilder(sink, status, new EventFeed(journal, recording, journalDamaged), commands, isRecorded)
                 .run(rebuild, forks);
         }

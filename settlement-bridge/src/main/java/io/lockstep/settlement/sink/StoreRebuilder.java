@@ -43,10 +43,6 @@ final class StoreRebuilder
         {
             wipe(argument, "");
         }
-        else if (!sink.undoes(guard::hasFirstEvent))
-        {
-            wipe("", "");
-        }
         else
         {
             try
@@ -57,7 +53,8 @@ final class StoreRebuilder
             {
                 LOG.warn("sink {} cannot undo the lost events, and is rebuilt instead: {}", sink.name(),
                     ex.getMessage());
-                wipe("", "; an undo is not possible either: " + ex.getMessage());
+                wipe("", "; an undo is not possible either: " + ex.getMessage() +
+                    "; once that has changed, run lockstep loss realign --again");
             }
         }
         commands.done(SinkCommands.Command.REBUILD);

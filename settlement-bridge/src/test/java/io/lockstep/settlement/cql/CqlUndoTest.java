@@ -122,6 +122,16 @@ class CqlUndoTest
 
             assertVerified(configuration, history.kept());
         }
+
+        final SettlementConfiguration undone = TestConfiguration.with(
+            "cql.contact", store.contact(), "cql.keyspace", keyspace, "journal.dir", directory.toString());
+        try (CqlSession session = CqlSessions.open(undone);
+            CqlSink sink = sink(undone))
+        {
+            session.execute("TRUNCATE " + keyspace + ".schema_version");
+            final String message = assertThrows(SinkHaltedException.class, sink::open).getMessage();
+            assertTrue(message.contains("schema_version has lost its rows"), message);
+        }
     }
 
     @Test

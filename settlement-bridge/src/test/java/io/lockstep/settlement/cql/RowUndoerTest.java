@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -201,6 +202,27 @@ class RowUndoerTest
             fork.state()), knownSeq, history.next()));
         assertTrue(assertThrows(UndoRejectedException.class, () -> store.undo(fork, history.lost().size(),
             history.lost().get(history.sharedSeq()))).getMessage().contains("is not later than the last lost event"));
+    }
+
+    @Test
+    void shouldUndoASecondRestoreUnlessItsBackupIsOlderThanTheFirstFork()
+    {
+        final ForkedHistory first = ForkedHistory.random(2, 600, 200);
+        final Store store = new Store().write(first.lost(), 0, first.lost().size());
+        store.undo(first.fork(), first.lost().size(), first.next());
+        store.write(first.kept(), first.sharedSeq(), first.kept().size());
+        final SettlementEvent later = ForkedHistory.random(2, 600, 2_000).next();
+        final Fork same = first.fork();
+        final Function<Integer, Fork> forkAt = (sharedSeq) -> new Fork(
+            SinkPosition.after(first.kept().get(sharedSeq - 1)), same.sharedTimeNs(), same.highestOrderId(), null,
+            first.kept().subList(sharedSeq, first.kept().size())::forEach, same.state());
+
+        assertTrue(assertThrows(UndoRejectedException.class,
+            () -> store.undo(forkAt.apply(first.sharedSeq() - 100), first.kept().size(), later))
+            .getMessage().contains("an earlier undo"));
+        store.undo(forkAt.apply(first.sharedSeq()), first.kept().size(), later);
+
+        assertSameRows(new Store().write(first.kept(), 0, first.sharedSeq()), store, first.sharedSeq());
     }
 
     @Test

@@ -32,7 +32,6 @@ import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -128,8 +127,6 @@ class TopicRetentionTest
         final SettlementConfiguration configuration = configuration("-1", "-1");
         try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
         {
-            assertFalse(sink.undoes(() -> true));
-            assertTrue(sink.undoes(() -> false));
             sink.open();
             sink.write(history.lost());
         }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,6 +33,7 @@ class LossRecordTest
 {
     @TempDir
     private Path directory;
+    private String settings = "";
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private RestoreFixture restore;
@@ -157,6 +160,22 @@ class LossRecordTest
         assertFalse(Files.exists(journalDir.resolve("cql.rebuild")), "a second run rebuilds nothing");
     }
 
+    @ParameterizedTest
+    @CsvSource({"cql.layout=wide, '', ''", "cql.tables.omit=history, '', ''", "cql.layout=compact, '', undo",
+        "realign.from=fork, undo, undo"})
+    void shouldAskForAnUndoOnlyWithTheSettingsOf08(final String setting, final String ofKafka, final String ofCql)
+        throws IOException
+    {
+        restore.recordAll();
+        assertEquals(0, run("realign"));
+        settings = setting;
+
+        assertEquals(0, run("realign", "--again"));
+
+        assertEquals(ofKafka, Files.readString(directory.resolve("journal/kafka.rebuild")));
+        assertEquals(ofCql, Files.readString(directory.resolve("journal/cql.rebuild")));
+    }
+
     @Test
     void shouldWaiveOnlyOpenCorrectionsAndOnlyWithAReason() throws IOException
     {
@@ -183,7 +202,7 @@ class LossRecordTest
             cluster.archives=127.0.0.1:1
             cluster.key.file=unused.key
             aeron.dir=unused
-            journal.dir=""" + directory.resolve("journal"));
+            journal.dir=""" + directory.resolve("journal") + "\n" + settings);
         output.reset();
         final PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         return LossTool.run(

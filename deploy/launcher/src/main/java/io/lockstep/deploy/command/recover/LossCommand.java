@@ -148,9 +148,12 @@ public final class LossCommand extends BaseCommand
     @Command(name = "realign", mixinStandardHelpOptions = true,
         description = "Have the bridge rebuild Kafka's topics and the CQL store, once a record lists what they lose.")
     @RunsOnHost(role = Role.BRIDGE, reason = RECORD, writesData = true)
-    int realign(@Mixin final BridgeOption bridge)
+    int realign(
+        @Mixin final BridgeOption bridge,
+        @Option(names = "--again", description = "Also if it was done before, as after a sink has rejected it.")
+        final boolean isAgain)
     {
-        return run(bridge.file(), "realign");
+        return isAgain ? run(bridge.file(), "realign", "--again") : run(bridge.file(), "realign");
     }
 
     /** Runs the bridge's tool with this process's output, and returns its exit code. */
