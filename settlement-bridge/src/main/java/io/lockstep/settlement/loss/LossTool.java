@@ -377,7 +377,8 @@ public final class LossTool
     int realign(
         @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
         @Parameters(index = "1..*", hidden = true) final List<String> ignored,
-        @Option(names = "--again", description = "Also if it was done before.") final boolean isAgain) throws IOException
+        @Option(names = "--again", description = "Also if it was done before.") final boolean isAgain)
+        throws IOException
     {
         openLocked(bridge);
         final List<LossRecord> all = records.all();
