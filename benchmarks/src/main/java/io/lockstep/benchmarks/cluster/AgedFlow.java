@@ -31,11 +31,12 @@ final class AgedFlow implements AutoCloseable
         this.moveCount = moveCount;
     }
 
-    static void setUp(final Supplier<ExchangeClient.Context> contexts, final long chainId, final int hours)
+    static void setUp(
+        final Supplier<ExchangeClient.Context> contexts, final ExchangeAger.Genesis genesis, final int hours)
     {
         try (SbeSetup setup = new SbeSetup(contexts.get(), SELLER, 2))
         {
-            setup.begin(chainId);
+            setup.beginAt(genesis.chainId(), genesis.featureLevel());
             setup.create();
             setup.fund("aged", RESTING_ORDERS + hours);
         }

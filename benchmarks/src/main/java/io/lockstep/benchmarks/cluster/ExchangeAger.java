@@ -71,15 +71,20 @@ public final class ExchangeAger
     }
 
     /**
-     * The arguments are the days, the megabytes of events a day, the chain id, the event archive, whether that is
-     * compressed, and the nodes' empty directories.
+     * The arguments are the days, the megabytes of events a day, the chain id, the feature level, the event archive,
+     * whether that is compressed, and the nodes' empty directories.
      */
     public static void main(final String[] args) throws IOException
     {
         System.setProperty("logback.configurationFile", "logback-bench.xml");
-        make(Integer.parseInt(args[0]), Long.parseLong(args[1]) << 20, Long.parseLong(args[2]),
-            new Archive(Path.of(args[3]), Boolean.parseBoolean(args[4])),
-            Arrays.stream(args).skip(5).map(Path::of).toList());
+        make(Integer.parseInt(args[0]), Long.parseLong(args[1]) << 20,
+            new Genesis(Long.parseLong(args[2]), Integer.parseInt(args[3])),
+            new Archive(Path.of(args[4]), Boolean.parseBoolean(args[5])),
+            Arrays.stream(args).skip(6).map(Path::of).toList());
+    }
+
+    record Genesis(long chainId, int featureLevel)
+    {
     }
 
     record Archive(Path dir, boolean isCompressed)
@@ -87,8 +92,8 @@ public final class ExchangeAger
     }
 
     static void make(
-        final int days, final long bytesPerDay, final long chainId, final Archive archive, final List<Path> dataDirs)
-        throws IOException
+        final int days, final long bytesPerDay, final Genesis genesis, final Archive archive,
+        final List<Path> dataDirs) throws IOException
     {
         final Path work = dataDirs.get(0).resolveSibling("ageing");
         try (ClusterFolder folder = new ClusterFolder(1))
@@ -96,7 +101,7 @@ public final class ExchangeAger
             final ExchangeAger ager = new ExchangeAger(folder, work, days, bytesPerDay, archive);
             while (ager.hour < ager.hours)
             {
-                ager.runTerm(chainId);
+                ager.runTerm(genesis);
             }
             for (final Path dataDir : dataDirs)
             {
@@ -142,7 +147,7 @@ public final class ExchangeAger
             .epochNanoClock(this::timeNs).replyTimeoutNs(TIMEOUT_NS);
     }
 
-    private void runTerm(final long chainId) throws IOException
+    private void runTerm(final Genesis genesis) throws IOException
     {
         try (ExchangeNode node =
             ExchangeNode.launchWithClock(configuration, new ClockSettings(this::timeNs, 0, JUDGE_INTERVAL_NS));
@@ -151,7 +156,7 @@ public final class ExchangeAger
             await(node, "the election", node::isReady);
             if (0 == hour)
             {
-                AgedFlow.setUp(this::context, chainId, hours);
+                AgedFlow.setUp(this::context, genesis, hours);
             }
             final AtomicCounter toggle = ClusterControl.findControlToggle(aeron.countersReader(), 0);
             try (AgedFlow flow = new AgedFlow(context(), moveCount))

@@ -41,7 +41,12 @@ public final class SbeSetup implements AccountSetup
      */
     public void begin(final long chainId)
     {
-        step(() -> begin(chainId, FeatureLevel.LATEST));
+        beginAt(chainId, FeatureLevel.LATEST);
+    }
+
+    public void beginAt(final long chainId, final int featureLevel)
+    {
+        step(() -> begin(chainId, featureLevel));
     }
 
     private void begin(final long chainId, final int level)

@@ -3,6 +3,7 @@ package io.lockstep.benchmarks.cluster;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.archive.EventArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ class ExchangeAgerTest
         final Path node = dir.resolve("node0");
         final EventArchive archive = new EventArchive(Files.createDirectory(dir.resolve("archive")));
         Files.createFile(archive.dir().resolve(EventArchive.MARKER));
-        ExchangeAger.make(1, 20 << 20, 7, new ExchangeAger.Archive(archive.dir(), true), List.of(node));
+        ExchangeAger.make(1, 20 << 20, new ExchangeAger.Genesis(7, FeatureLevel.LATEST),
+            new ExchangeAger.Archive(archive.dir(), true), List.of(node));
 
         assertEquals(1, archive.files().size());
         try (RecordingLog log = RecordingLogFile.open(node.resolve(StorageContext.CLUSTER_FOLDER).toFile()))

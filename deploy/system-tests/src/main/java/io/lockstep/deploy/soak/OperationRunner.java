@@ -1,12 +1,14 @@
 package io.lockstep.deploy.soak;
 
 import io.lockstep.deploy.chaos.topology.CommandRunner;
+import io.lockstep.deploy.command.measure.SoakCommand.AgeOptions;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.soak.UsageMeter.Usage;
 import io.lockstep.util.UncheckedIo;
@@ -31,20 +33,22 @@ final class OperationRunner
     private final Instance instance;
     private final LocalExchange exchange;
     private final boolean hasStores;
+    private final Path release;
     private final Progress progress;
     private final UsageMeter meter;
     private final CommandRunner commands;
     private final Path backups;
 
     OperationRunner(
-        final Instance instance, final LocalExchange exchange, final boolean hasStores, final Progress progress)
+        final Instance instance, final LocalExchange exchange, final AgeOptions options, final Progress progress)
     {
         this.instance = instance;
         this.exchange = exchange;
-        this.hasStores = hasStores;
+        hasStores = options.hasStores();
+        release = options.release();
         this.progress = progress;
         commands = new CommandRunner(instance.log("operations"), TIMEOUT_MS);
-        backups = UpkeepRunner.mountedBackups(instance);
+        backups = instance.dir().resolve(UpkeepRunner.BACKUPS);
         // What the stores read depends on their compactions, and not on the operation.
         meter = new UsageMeter(() -> instance.processNames().stream()
             .filter((name) -> !Instance.STORES.contains(name))
@@ -69,7 +73,7 @@ final class OperationRunner
         measure("new gateway", () -> up("--gateways=2"));
         up("--gateways=1");
 
-        measureSecond("daily backup", "backup", backups.toString(), "--keep=2", "--mounted");
+        measureSecond("daily backup", "backup", backups.toString(), "--keep=2");
         if (hasStores)
         {
             measureSecond(
@@ -142,6 +146,7 @@ final class OperationRunner
 
     private void lockstep(final String... arguments)
     {
-        commands.lockstepIn(instance, arguments);
+        commands.runOn(instance,
+            null == release ? LauncherScript.program() : release.resolve("deploy/lockstep").toString(), arguments);
     }
 }

@@ -105,7 +105,7 @@ public final class SoakRunner implements IntSupplier
             0 == dayMinutes ? NODE_SETTINGS : UpkeepRunner.nodeSettings(dayMinutes));
         if (options.age().days() > 0)
         {
-            AgedInstance.fill(sources, instance, options.age().days(), options.age().megabytesPerDay());
+            AgedInstance.fill(sources, instance, options.age().days(), options.age());
         }
         else if (0 != dayMinutes)
         {
@@ -131,11 +131,9 @@ public final class SoakRunner implements IntSupplier
         final InstanceSettings settings = InstanceSettings.create(Ports.pickFree(), options.profile());
         new TemporaryExchange(sources, instance).defaults(options.defaults()).useUnlocked(settings, (exchange) ->
         {
-            // The scrub reads at a fixed rate, whatever the operation.
-            write(instance.ownSettings(Instance.NODE), "scrub.mb.per.second=0\n");
-            AgedInstance.fill(sources, instance, days, options.age().megabytesPerDay());
+            AgedInstance.fill(sources, instance, days, options.age());
             usages.putAll(
-                new OperationRunner(instance, exchange, options.age().hasStores(), progress).run());
+                new OperationRunner(instance, exchange, options.age(), progress).run());
             return true;
         });
         return usages;

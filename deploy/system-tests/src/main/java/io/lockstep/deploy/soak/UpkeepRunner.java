@@ -4,12 +4,10 @@ import io.lockstep.deploy.chaos.topology.CommandRunner;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.NodeStatusClient;
+import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.util.StoppableLoop;
-import io.lockstep.util.UncheckedIo;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,23 +45,15 @@ final class UpkeepRunner extends StoppableLoop
             KEPT_DAYS * dayMinutes + "\n";
     }
 
-    /** Returns a new folder that passes for a mounted store of backups. */
-    static Path mountedBackups(final Instance instance)
-    {
-        final Path folder = instance.dir().resolve(BACKUPS);
-        UncheckedIo.run(() -> Files.write(Files.createDirectories(folder).resolve("lockstep-backups"), new byte[0]));
-        return folder;
-    }
-
     @Override
     public void run()
     {
         final long beginNs = System.nanoTime();
-        final String backups = mountedBackups(instance).toString();
+        final String backups = instance.dir().resolve(BACKUPS).toString();
         for (int day = 1; !isStopped(); day++)
         {
             pause(beginNs + day * dayNs - System.nanoTime());
-            step(day, "backup", () -> lockstep("backup", backups, "--mounted", "--keep=" + KEPT_DAYS));
+            step(day, "backup", () -> lockstep("backup", backups, "--keep=" + KEPT_DAYS));
             step(day, "verify", () -> lockstep("verify", "--checkpoints=" + instance.dir().resolve(CHECKPOINTS),
                 "--keep-checkpoints=" + KEPT_DAYS, "--surplus=100000"));
             if (0 == day % DAYS_PER_FAULT)
@@ -119,7 +109,7 @@ final class UpkeepRunner extends StoppableLoop
 
     private void lockstep(final String... arguments)
     {
-        commands.lockstepIn(instance, arguments);
+        commands.runOn(instance, LauncherScript.program(), arguments);
     }
 
     /** Waits for a running step, and returns how many have failed. */

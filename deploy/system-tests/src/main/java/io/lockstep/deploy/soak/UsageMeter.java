@@ -23,7 +23,8 @@ final class UsageMeter
 {
     private static final long SAMPLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long KIB = 1024;
-    private static final Set<String> BACKGROUND_THREADS = Set.of("history-fetcher", "frame-server", "event-archiver");
+    private static final Set<String> BACKGROUND_THREADS =
+        Set.of("history-fetcher", "frame-server", "event-archiver", "scrubber");
 
     private final Supplier<List<Long>> servers;
     private final Map<Long, Long> readBytesByPid = new HashMap<>();
@@ -33,7 +34,7 @@ final class UsageMeter
     /**
      * @param readBytes by {@code read} and its variants, whether from the page cache or from the disk.
      * @param peakBytes the highest sum of the processes' anonymous resident memory.
-     * @param backgroundBytes what the threads that move older events have read. Nothing waits for them.
+     * @param backgroundBytes what the threads that move or scrub older events have read. Nothing waits for them.
      */
     record Usage(long durationMs, long readBytes, long peakBytes, long backgroundBytes)
     {

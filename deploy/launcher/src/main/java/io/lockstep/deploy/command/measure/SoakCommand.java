@@ -32,8 +32,8 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
     {
     }
 
-    /** The history with which the exchange begins. A new exchange has 0 days. */
-    public record AgeOptions(int days, int megabytesPerDay, boolean comparesOperations, boolean hasStores)
+    /** The history with which the exchange begins. A new exchange has 0 days. The release may be null. */
+    public record AgeOptions(int days, int megabytesPerDay, boolean comparesOperations, boolean hasStores, Path release)
     {
         /** The old exchange of a comparison has this many times the history of the young one. */
         public static final int FACTOR = 10;
@@ -84,6 +84,10 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
     @Option(names = "--no-stores", description = "With --operations: run without Cassandra, Kafka and the bridge.")
     private boolean hasNoStores;
 
+    @Option(names = "--release", paramLabel = "DIR",
+        description = "With --operations: run them with this built checkout of release 0.7.0.")
+    private Path release;
+
     @Option(names = "--day-minutes", paramLabel = "N", defaultValue = "0",
         description = "Shorten the days to N minutes. Each then has a backup and a verify, and every third a fault. " +
             "The nodes keep the events of three days, and archive the rest.")
@@ -106,10 +110,12 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
         require(comparesOperations || !hasNoStores, "--no-stores: needs --operations");
         require(dayMinutes >= 0 && dayMinutes <= minutes,
             "--day-minutes: must be 0 to " + minutes + ", the value of --minutes, not " + dayMinutes);
+        require(null == release || comparesOperations && null == defaults.release(),
+            "--release: needs --operations, and cannot be used with --defaults");
         require(diskMegabytes >= 0, "--disk-mb: must be 0 or more, not " + diskMegabytes);
         require(!comparesOperations || 0 == dayMinutes + diskMegabytes,
             "--operations: cannot be used with --day-minutes or --disk-mb");
-        final AgeOptions age = new AgeOptions(ageDays, megabytesPerDay, comparesOperations, !hasNoStores);
+        final AgeOptions age = new AgeOptions(ageDays, megabytesPerDay, comparesOperations, !hasNoStores, release);
         return SystemTestLoader.run("io.lockstep.deploy.soak.SoakRunner", spec,
             new SoakOptions(minutes, rate, profile, isSteady, report, defaults.release(), age,
                 new UpkeepOptions(dayMinutes, diskMegabytes)));

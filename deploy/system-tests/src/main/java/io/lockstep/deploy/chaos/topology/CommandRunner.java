@@ -58,10 +58,11 @@ public final class CommandRunner
         run(Stream.concat(Stream.of(LauncherScript.program()), Stream.of(arguments)).toList());
     }
 
-    /** As {@link #lockstep}, for a local instance. */
-    public void lockstepIn(final Instance instance, final String... arguments)
+    /** Runs a command of a launcher on a local instance. */
+    public void runOn(final Instance instance, final String launcher, final String... arguments)
     {
-        lockstep(Stream.concat(Stream.of(arguments), Stream.of("--dir=" + instance.dir())).toArray(String[]::new));
+        run(Stream.of(Stream.of(launcher), Stream.of(arguments), Stream.of("--dir=" + instance.dir()))
+            .flatMap((words) -> words).toList());
     }
 
     /** Returns the output, whatever the exit code. */
