@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /** Runs Prometheus range queries over one fixed time range. Single-threaded. */
 final class PrometheusClient
 {
-    private static final int POINTS = 240;
+    private static final int MAX_POINTS = 240;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -28,13 +28,16 @@ final class PrometheusClient
     private final URI prometheus;
     private final long fromS;
     private final long stepS;
+    private final int points;
 
     /** The range is in seconds since the epoch. */
     PrometheusClient(final URI prometheus, final long fromS, final long toS)
     {
         this.prometheus = prometheus;
         this.fromS = fromS;
-        this.stepS = Math.max(1, (toS - fromS + POINTS - 1) / POINTS);
+        this.stepS = Math.max(1, (toS - fromS + MAX_POINTS - 1) / MAX_POINTS);
+        // Prometheus repeats the last sample beyond the end, which would look flat.
+        points = (int)((toS - fromS) / stepS);
     }
 
     /** One time series of a query result. The values are evenly spaced in time; NaN marks a missing sample. */
@@ -44,13 +47,13 @@ final class PrometheusClient
 
     double minutes()
     {
-        return POINTS * stepS / 60.0;
+        return points * stepS / 60.0;
     }
 
     List<Series> ask(final String expression) throws IOException, InterruptedException
     {
         final String query = "query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8) +
-            "&start=" + fromS + "&end=" + (fromS + POINTS * stepS) + "&step=" + stepS;
+            "&start=" + fromS + "&end=" + (fromS + points * stepS) + "&step=" + stepS;
         final HttpResponse<String> answer = http.send(
             HttpRequest.newBuilder(prometheus.resolve("/api/v1/query_range")).timeout(TIMEOUT)
                 .header("Content-Type", "application/x-www-form-urlencoded")
@@ -67,7 +70,7 @@ final class PrometheusClient
             final Map<String, String> labels = new TreeMap<>();
             each.path("metric").properties().forEach(
                 (label) -> labels.put(label.getKey(), label.getValue().asText()));
-            final double[] values = new double[POINTS + 1];
+            final double[] values = new double[points + 1];
             Arrays.fill(values, Double.NaN);
             for (final JsonNode point : each.path("values"))
             {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -100,6 +101,12 @@ class SoakReportTest
             "--dashboards", DASHBOARDS.toString(), "--minutes", "120", "--out", folder.toString()));
         arguments.addAll(List.of(more));
         return new CommandLine(new SoakReport(new PrintStream(out))).execute(arguments.toArray(new String[0]));
+    }
+
+    @Test
+    void shouldAskForNoTimeBeyondTheRun()
+    {
+        assertEquals(5, new PrometheusClient(URI.create("http://127.0.0.1:1"), 0, 300).minutes());
     }
 
     @Test
