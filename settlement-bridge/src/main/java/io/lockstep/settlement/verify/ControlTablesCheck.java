@@ -42,6 +42,8 @@ final class ControlTablesCheck
     private long newestSeq;
     private long pagesSeq;
     private long mainSeq;
+    /** The row of the schema's version, if that needs the row of a fork. */
+    private ControlRow undone;
 
     ControlTablesCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)
     {
@@ -70,9 +72,14 @@ final class ControlTablesCheck
                 scope.onAddedColumn(row.id);
                 Optional.ofNullable(WriteTimestamps.Stamp.parse(row.id))
                     .ifPresent((stamp) -> scope.onFork(stamp.sharedSeq()));
-                final boolean isUndone =
-                    CqlSink.MAIN.equals(row.id) && CqlSchema.UNDONE_VERSION == fields.number("version");
-                row.expect("version", isUndone ? CqlSchema.UNDONE_VERSION : CqlSchema.VERSION);
+                if (CqlSink.MAIN.equals(row.id) && CqlSchema.UNDONE_VERSION == fields.number("version"))
+                {
+                    undone = row;
+                }
+                else
+                {
+                    row.expect("version", CqlSchema.VERSION);
+                }
             }
             case "settlement_writer" ->
             {
@@ -160,6 +167,10 @@ final class ControlTablesCheck
 
     List<Check> finish(final BooleanSupplier hasLaterEvents)
     {
+        if (null != undone && ids.get(undone.table).stream().allMatch((id) -> null == WriteTimestamps.Stamp.parse(id)))
+        {
+            undone.expect("version", CqlSchema.VERSION);
+        }
         checks.forEach((table, check) ->
         {
             for (final String id : requiredIds(table))
