@@ -432,7 +432,7 @@ alerts:
     The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no
     events that the archive lacks, so its disk fills.
   action: >-
-    Read the node's log for the reason, and mend the store. Move a damaged file out of the folder; the node writes it
+    Read the node's log for the reason, and repair the store. Move a damaged file out of the folder; the node writes it
     again. Then run "lockstep archive check".
 
 - name: LockstepClockOff
