@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 public final class LocalRestore
 {
     private static final long JOURNAL_STALL_MS = 30_000;
+    private static final long JOURNAL_STEP_EVENTS = 1_000_000;
 
     private final SourceTree sources;
     private final Instance instance;
@@ -151,7 +152,8 @@ public final class LocalRestore
         DirectoryTree.delete(instance.prepared());
     }
 
-    private void awaitJournal()
+    /** @param sharedSeq the backup's last event. */
+    private void awaitJournal(final long sharedSeq)
     {
         final long last = new NodeStatusClient(instance).ofLeader().eventSeq();
         if (last >= 0)
@@ -161,11 +163,16 @@ public final class LocalRestore
                 exchange.start(Instance.BRIDGE);
             }
             final BridgeStatusClient bridge = new BridgeStatusClient(instance);
+            if (sharedSeq > JOURNAL_STEP_EVENTS && isFarBehind(bridge, sharedSeq))
+            {
+                progress.say("the journal is far behind the backup, so the record reads the old nodes' data instead");
+                return;
+            }
             long journaled = 0;
             while (journaled < last)
             {
                 final long before = journaled;
-                final long wanted = Math.min(last, before + 1_000_000);
+                final long wanted = Math.min(last, before + JOURNAL_STEP_EVENTS);
                 Await.until(JOURNAL_STALL_MS, () -> bridge.storedSeqs("journal")[0] >= wanted);
                 journaled = bridge.storedSeqs("journal")[0];
                 progress.say("the journal has " + journaled + " of the old nodes' " + last + " events");
@@ -176,6 +183,13 @@ public final class LocalRestore
                 }
             }
         }
+    }
+
+    /** A journal that begins with the first event would take time in proportion to the exchange's age. */
+    private static boolean isFarBehind(final BridgeStatusClient bridge, final long sharedSeq)
+    {
+        Await.until(JOURNAL_STALL_MS, () -> bridge.storedSeqs("journal")[0] > 0);
+        return bridge.storedSeqs("journal")[0] + JOURNAL_STEP_EVENTS < sharedSeq;
     }
 
     private Set<String> processes(final Predicate<String> which)
@@ -249,7 +263,7 @@ public final class LocalRestore
         {
             if (!Files.exists(instance.restoreMark()))
             {
-                awaitJournal();
+                awaitJournal(prepared.manifest().lastCommonEventSeq());
             }
             DurableFiles.write(instance.restoreMark(), mark);
         }
