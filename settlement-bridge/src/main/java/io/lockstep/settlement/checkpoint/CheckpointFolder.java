@@ -11,6 +11,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +29,13 @@ import java.util.zip.InflaterInputStream;
 import javax.crypto.Mac;
 
 /**
- * The checkpoints of one tool. A checkpoint holds the tool's whole state after an event. It is used only if this build
- * has written it with this key, and if the recorded events continue its hash chain. Any other is named and passed over,
- * so a checkpoint can cost time, but never change a result. Single-threaded.
+ * The checkpoints of one tool. A checkpoint holds the tool's whole state after an event. It is used only if it was
+ * written with this key, if this build has the same {@link StateLayout}, and if the recorded events continue its hash
+ * chain. Any other is named and passed over. Single-threaded.
  * <pre>
- * | build | chainId | eventSeq | position | chainHash | timeNs | deflated state | HMAC-SHA256 of kind and all before |
+ * | version | chainId | eventSeq | position | chainHash | timeNs | deflated state | layout | its length | HMAC |
  * </pre>
+ * The HMAC is an HMAC-SHA256 of the kind and of all bytes before it.
  */
 public final class CheckpointFolder
 {
@@ -45,7 +48,6 @@ public final class CheckpointFolder
     private final Path dir;
     private final String kind;
     private final byte[] key;
-    private final long build;
 
     /**
      * The event after which a checkpoint was taken.
@@ -70,7 +72,6 @@ public final class CheckpointFolder
         this.dir = Files.createDirectories(dir);
         this.kind = kind;
         key = Files.readAllBytes(keyFile);
-        build = BuildDigest.compute();
     }
 
     /**
@@ -86,14 +87,14 @@ public final class CheckpointFolder
             String problem;
             try (DataInputStream in = open(file))
             {
-                final long writtenBy = in.readLong();
+                final long version = in.readLong();
                 final Mark mark = readMark(in);
                 if (!isEarlyEnough.test(mark))
                 {
                     continue;
                 }
-                problem = !isAuthentic(file) ? "it is truncated, changed, or made with another key" :
-                    build != writtenBy ? "another release has written it" : mismatch.apply(mark);
+                problem = obstacle(file, version);
+                problem = null == problem ? mismatch.apply(mark) : problem;
                 if (null == problem)
                 {
                     System.err.println("beginning after event " + mark.last().eventSeq() + ", from " + file);
@@ -107,6 +108,34 @@ public final class CheckpointFolder
             System.err.println("passing over " + file + ": " + problem);
         }
         return null;
+    }
+
+    /** Returns why this build cannot load the file, or null if it can. */
+    private String obstacle(final Path file, final long version) throws IOException
+    {
+        if (!isAuthentic(file))
+        {
+            return "it is truncated, changed, or made with another key";
+        }
+        if (StateFormat.VERSION != version)
+        {
+            return "another release has written it";
+        }
+        final String changed = StateLayout.changedClass(layoutOf(file));
+        return null == changed ? null : "another release has written it, whose " + changed + " differs";
+    }
+
+    private static String layoutOf(final Path file) throws IOException
+    {
+        try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r"))
+        {
+            final long end = in.length() - MAC_LENGTH - Integer.BYTES;
+            in.seek(end);
+            final byte[] layout = new byte[in.readInt()];
+            in.seek(end - layout.length);
+            in.readFully(layout);
+            return new String(layout, StandardCharsets.UTF_8);
+        }
     }
 
     private List<Path> newestFirst() throws IOException
@@ -187,20 +216,9 @@ public final class CheckpointFolder
         final Path temporary = Files.createTempFile(dir, kind, ".tmp");
         try
         {
-            try (OutputStream out = Files.newOutputStream(temporary))
-            {
-                final DataOutputStream header = new DataOutputStream(out);
-                for (final long word : new long[]{
-                    build, mark.chainId(), last.eventSeq(), last.position(), last.chainHash(), mark.timeNs()})
-                {
-                    header.writeLong(word);
-                }
-                try (DataOutputStream state = new DataOutputStream(
-                    new BufferedOutputStream(new DeflaterOutputStream(new BufferedOutputStream(out)))))
-                {
-                    new StateWriter(state).write(model);
-                }
-            }
+            final byte[] layout = writeState(temporary, mark, model).getBytes(StandardCharsets.UTF_8);
+            Files.write(temporary, ByteBuffer.allocate(layout.length + Integer.BYTES)
+                .put(layout).putInt(layout.length).array(), StandardOpenOption.APPEND);
             try (InputStream in = Files.newInputStream(temporary))
             {
                 Files.write(temporary, mac(in, Files.size(temporary)), StandardOpenOption.APPEND);
@@ -216,6 +234,29 @@ public final class CheckpointFolder
         finally
         {
             Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** Returns the layout of the state. */
+    private static String writeState(final Path file, final Mark mark, final Object model)
+        throws IOException, ReflectiveOperationException
+    {
+        try (OutputStream out = Files.newOutputStream(file))
+        {
+            final Checkpoint last = mark.last();
+            final DataOutputStream header = new DataOutputStream(out);
+            for (final long word : new long[]{
+                StateFormat.VERSION, mark.chainId(), last.eventSeq(), last.position(), last.chainHash(), mark.timeNs()})
+            {
+                header.writeLong(word);
+            }
+            try (DataOutputStream state = new DataOutputStream(
+                new BufferedOutputStream(new DeflaterOutputStream(new BufferedOutputStream(out)))))
+            {
+                final StateWriter writer = new StateWriter(state);
+                writer.write(model);
+                return writer.layout();
+            }
         }
     }
 }

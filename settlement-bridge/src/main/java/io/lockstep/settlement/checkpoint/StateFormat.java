@@ -8,10 +8,13 @@ import java.util.List;
 
 /**
  * What {@link StateWriter} and {@link StateReader} agree on. They copy an object graph field by field, so no field of a
- * model can be forgotten. That ties a checkpoint to the build that wrote it.
+ * model can be forgotten. That ties a checkpoint to the {@link StateLayout} of the build that wrote it.
  */
 final class StateFormat
 {
+    /** Raise this when a release changes what a saved field means, but neither its name nor its type. */
+    static final long VERSION = 1;
+
     /** The first byte of each value. */
     enum Tag
     {

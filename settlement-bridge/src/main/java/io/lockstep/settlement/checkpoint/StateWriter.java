@@ -71,6 +71,12 @@ final class StateWriter
         }
     }
 
+    /** Describes the classes that were written. */
+    String layout()
+    {
+        return StateLayout.of(typeIds.keySet());
+    }
+
     /** Lambdas, flyweights and scratch buffers hold no state between two events. */
     private static boolean isUnsaved(final Object value)
     {

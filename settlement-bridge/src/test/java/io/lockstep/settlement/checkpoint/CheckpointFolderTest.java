@@ -1,21 +1,28 @@
 package io.lockstep.settlement.checkpoint;
 
 import io.lockstep.client.Checkpoint;
+import io.lockstep.util.Digests;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import javax.crypto.Mac;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class CheckpointFolderTest
 {
@@ -96,6 +103,29 @@ class CheckpointFolderTest
         final Path file = newest(folder).file();
         Files.copy(file, dir.resolve(file.getFileName().toString().replace("verify", "trades")));
         assertNull(newest(open("trades", "secret")));
+    }
+
+    private record Holder(long count)
+    {
+    }
+
+    /** Each edit keeps the length, and makes the file that another build would have written. */
+    @ParameterizedTest
+    @CsvSource({"long count, long count, 11", "long count, long total, 10", "long count, char count, 10",
+        "$Holder [, $Folder [, 10"})
+    void shouldLoadTheFileOfAnotherBuildUnlessASavedClassDiffers(
+        final String ours, final String theirs, final long expectedSeq) throws IOException
+    {
+        final Path file = folder.save(mark(11), new ArrayList<>(List.of(new Holder(3))));
+        final String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        assertTrue(text.contains(ours));
+        final byte[] body =
+            text.substring(0, text.length() - 32).replace(ours, theirs).getBytes(StandardCharsets.ISO_8859_1);
+        final Mac mac = Digests.hmacSha256(Files.readAllBytes(dir.resolve("key")));
+        mac.update("verify".getBytes(StandardCharsets.US_ASCII));
+        Files.write(Files.write(file, body), mac.doFinal(body), StandardOpenOption.APPEND);
+
+        assertEquals(mark(expectedSeq), newest(folder).mark());
     }
 
     @Test
