@@ -39,9 +39,6 @@ import javax.crypto.Mac;
  */
 public final class CheckpointFolder
 {
-    /** Describes the option that names the folder. */
-    public static final String HELP = "Begin at the newest checkpoint in DIR, and leave one there.";
-
     private static final int MAC_LENGTH = 32;
     private static final int CHUNK_LENGTH = 64 * 1024;
 

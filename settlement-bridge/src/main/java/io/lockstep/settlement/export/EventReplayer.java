@@ -5,6 +5,7 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.event.EventView;
 import io.lockstep.settlement.checkpoint.CheckpointFolder;
+import io.lockstep.settlement.checkpoint.CheckpointOptions;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.ChainProbe;
 import io.lockstep.settlement.source.ClusterEventSource;
@@ -13,7 +14,6 @@ import io.lockstep.settlement.source.MediaDriverLauncher;
 import io.lockstep.settlement.verify.NodeArchiveReader;
 import org.agrona.CloseHelper;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -106,18 +106,19 @@ public final class EventReplayer implements AutoCloseable
     /**
      * As {@link #read(Reader)}, but from the newest usable checkpoint. Leaves a checkpoint of the last event.
      *
-     * @param checkpointDir null to read from event 1, and leave none.
+     * @param checkpoints without a folder it reads from event 1, and leaves none.
      */
-    public void read(final ResumableReader reader, final Path checkpointDir) throws Exception
+    public void read(final ResumableReader reader, final CheckpointOptions checkpoints) throws Exception
     {
+        checkpoints.validate();
         final long end = end();
-        if (null == checkpointDir)
+        if (null == checkpoints.dir())
         {
             read(reader, end);
             return;
         }
         final CheckpointFolder folder =
-            new CheckpointFolder(checkpointDir, reader.kind(), configuration.clusterKeyFile());
+            new CheckpointFolder(checkpoints.dir(), reader.kind(), configuration.clusterKeyFile());
         // Only a later event can prove a checkpoint.
         final CheckpointFolder.Found found = folder.newest(
             (saved) -> saved.last().position() < end && reader.canBeginAfter(saved),
@@ -139,6 +140,7 @@ public final class EventReplayer implements AutoCloseable
         if (isAtCommandEnd)
         {
             folder.save(mark, reader.state());
+            folder.keepLast(checkpoints.keptCount());
         }
     }
 

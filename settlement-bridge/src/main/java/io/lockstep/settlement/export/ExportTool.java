@@ -1,6 +1,6 @@
 package io.lockstep.settlement.export;
 
-import io.lockstep.settlement.checkpoint.CheckpointFolder;
+import io.lockstep.settlement.checkpoint.CheckpointOptions;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.ToolCommandLine;
@@ -8,8 +8,8 @@ import org.agrona.IoUtil;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -44,8 +44,8 @@ public final class ExportTool implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--checkpoints", paramLabel = "DIR", description = CheckpointFolder.HELP)
-    private Path checkpointDir;
+    @Mixin
+    private CheckpointOptions checkpoints;
 
     @Parameters(index = "0", paramLabel = "WHAT", hidden = true)
     private String what;
@@ -126,7 +126,7 @@ public final class ExportTool implements Callable<Integer>
     {
         try (export; EventReplayer history = new EventReplayer(configuration))
         {
-            history.read(export, checkpointDir);
+            history.read(export, checkpoints);
             export.finish(LocalDate.now(ZoneOffset.UTC));
         }
     }

@@ -1,11 +1,12 @@
 package io.lockstep.settlement.liabilities;
 
-import io.lockstep.settlement.checkpoint.CheckpointFolder;
+import io.lockstep.settlement.checkpoint.CheckpointOptions;
 import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.ToolCommandLine;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
@@ -23,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 @Command(name = "LiabilityTool", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT)
 public final class LiabilityTool
 {
-    @Option(names = "--checkpoints", paramLabel = "DIR", description = CheckpointFolder.HELP)
-    private Path checkpointDir;
+    @Mixin
+    private CheckpointOptions checkpoints;
 
     private LiabilityTool()
     {
@@ -52,7 +53,7 @@ public final class LiabilityTool
         final BalanceTracker book = new BalanceTracker();
         try (EventReplayer history = new EventReplayer(configuration))
         {
-            history.read(new BalanceReader(book, lastSeq), checkpointDir);
+            history.read(new BalanceReader(book, lastSeq), checkpoints);
         }
         if (Long.MAX_VALUE != lastSeq && book.eventSeq() < lastSeq)
         {

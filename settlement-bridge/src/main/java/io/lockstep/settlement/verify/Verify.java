@@ -134,7 +134,7 @@ public final class Verify
 
     private void run() throws IOException
     {
-        if (null != commandLine.checkpointDir)
+        if (null != commandLine.checkpoints.dir())
         {
             checkpoints = folder("verify");
             nodes.useCheckpoints(checkpoints, commandLine.checkpointBeforeSeq());
@@ -145,8 +145,8 @@ public final class Verify
         }
         else if (!nodes.loadCheckpoint())
         {
-            result.addUnreadable("checkpoints", "no checkpoint in " + commandLine.checkpointDir + " is continued by " +
-                "the nodes' events; run verify --checkpoints first. " + nodes.failures());
+            result.addUnreadable("checkpoints", "no checkpoint in " + commandLine.checkpoints.dir() + " is continued " +
+                "by the nodes' events; run verify --checkpoints first. " + nodes.failures());
             return;
         }
         if (commandLine.isOnlySurplus || commandLine.hasSurplusPass() && result.isOk() && null != checkpoint)
@@ -198,7 +198,7 @@ public final class Verify
         saveCheckpoint();
         if (null != checkpoint)
         {
-            checkpoints.keepLast(commandLine.keptCheckpoints);
+            checkpoints.keepLast(commandLine.checkpoints.keptCount());
         }
     }
 
@@ -251,7 +251,7 @@ public final class Verify
 
     private CheckpointFolder folder(final String kind) throws IOException
     {
-        return new CheckpointFolder(commandLine.checkpointDir, kind, commandLine.configuration.clusterKeyFile());
+        return new CheckpointFolder(commandLine.checkpoints.dir(), kind, commandLine.configuration.clusterKeyFile());
     }
 
     private void findSurplus() throws IOException

@@ -1,10 +1,11 @@
 package io.lockstep.settlement.verify;
 
-import io.lockstep.settlement.checkpoint.CheckpointFolder;
+import io.lockstep.settlement.checkpoint.CheckpointOptions;
 import io.lockstep.settlement.sink.ConfigurationException;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.ToolCommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,12 +35,8 @@ final class VerifyCommandLine implements Callable<Integer>
     @Option(names = "--to-event", paramLabel = "N", description = "Stop after the command of event N.")
     long lastSeq = Long.MAX_VALUE;
 
-    @Option(names = "--checkpoints", paramLabel = "DIR", description = CheckpointFolder.HELP)
-    Path checkpointDir;
-
-    @Option(names = "--keep-checkpoints", paramLabel = "N",
-        description = "After writing a checkpoint, delete all but the last N. Default: keep all")
-    int keptCheckpoints = Integer.MAX_VALUE;
+    @Mixin
+    final CheckpointOptions checkpoints = new CheckpointOptions();
 
     @Option(names = "--surplus", paramLabel = "ROWS",
         description = "Also continue the pass for surplus rows, for about this many rows. Needs --checkpoints.")
@@ -61,16 +58,13 @@ final class VerifyCommandLine implements Callable<Integer>
         {
             throw new ConfigurationException("--to-event: must be at least " + firstSeq + ", not " + lastSeq);
         }
-        if (keptCheckpoints < 1)
-        {
-            throw new ConfigurationException("--keep-checkpoints: must be at least 1, not " + keptCheckpoints);
-        }
+        checkpoints.validate();
         if (null != surplusRows && surplusRows < 1)
         {
             throw new ConfigurationException("--surplus: must be at least 1, not " + surplusRows);
         }
         if (hasSurplusPass() &&
-            (null == checkpointDir || null != firstSeq || Long.MAX_VALUE != lastSeq || null != leftOut))
+            (null == checkpoints.dir() || null != firstSeq || Long.MAX_VALUE != lastSeq || null != leftOut))
         {
             throw new ConfigurationException("--surplus and --only-surplus: need --checkpoints, and exclude " +
                 "--from-event, --to-event and " + WITHOUT_NODE);
@@ -87,7 +81,7 @@ final class VerifyCommandLine implements Callable<Integer>
     /** Whether the run is asked for less than the whole history. */
     boolean isPartial()
     {
-        return null != checkpointDir || null != firstSeq;
+        return null != checkpoints.dir() || null != firstSeq;
     }
 
     /** The first event to compare with the stores. */

@@ -47,10 +47,6 @@ public final class VerifyCommand extends InstanceCommand
     @Option(names = "--to-event", paramLabel = "N", description = "Stop after this eventSeq.")
     private Long lastEventSeq;
 
-    @Option(names = "--keep-checkpoints", paramLabel = "N",
-        description = "After writing a checkpoint, delete all but the last N. Default: keep all")
-    private Integer keptCheckpoints;
-
     @Option(names = "--surplus", paramLabel = "ROWS",
         description = "Also continue the pass for surplus rows, for about this many rows. Needs --checkpoints.")
     private Long surplusRows;
@@ -102,7 +98,6 @@ public final class VerifyCommand extends InstanceCommand
         }
         add(options, "--from-event", firstEventSeq);
         add(options, "--to-event", lastEventSeq);
-        add(options, "--keep-checkpoints", keptCheckpoints);
         add(options, "--surplus", surplusRows);
         options.addAll(isOnlySurplus ? List.of("--only-surplus") : List.of());
         options.addAll(scansEachRange ? List.of("--scan") : List.of());
