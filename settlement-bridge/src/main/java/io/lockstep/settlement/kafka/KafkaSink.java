@@ -567,7 +567,8 @@ public final class KafkaSink implements EventSink
             .add(RecordHeaders.CHAIN_HASH, RecordHeaders.unsignedText(event.chainHash()))
             .add(RecordHeaders.CHAIN_ID, chainIdText)
             .add(RecordHeaders.POSITION, RecordHeaders.text(event.position()));
-        if (null != baseText && outputs.topic().equals(topic))
+        // reference.data has the header too, because its records never expire.
+        if (null != baseText)
         {
             record.headers().add(RecordHeaders.STARTS_AFTER, baseText);
         }

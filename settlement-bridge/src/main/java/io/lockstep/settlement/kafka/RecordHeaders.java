@@ -27,7 +27,7 @@ public final class RecordHeaders
     /** The operator's reason for skipping the event, in UTF-8. */
     public static final String SKIPPED = "skipped";
 
-    /** In topics that begin at a fork: the number, position and unsigned hash of the event before their first. */
+    /** If engine.outputs lacks event 1: the number, position and unsigned hash of the event before its first. */
     public static final String STARTS_AFTER = "startsAfter";
 
     private static final byte[][] SMALL = IntStream.range(0, 128).mapToObj(RecordHeaders::text).toArray(byte[][]::new);

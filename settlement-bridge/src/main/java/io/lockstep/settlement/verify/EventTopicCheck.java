@@ -147,6 +147,12 @@ final class EventTopicCheck
             check.tally("skipped by an operator", 1);
             headers.put(RecordHeaders.SKIPPED, TopicRecord.text(skipped.value()));
         }
+        final Header base = stored.headers().lastHeader(RecordHeaders.STARTS_AFTER);
+        if (null != base && isCompacted)
+        {
+            // The other topics may have been rebuilt since, so nothing tells what this must be.
+            headers.put(RecordHeaders.STARTS_AFTER, TopicRecord.text(base.value()));
+        }
         if (0 != baseSeq)
         {
             final Checkpoint stated = RecordHeaders.startsAfter(stored);

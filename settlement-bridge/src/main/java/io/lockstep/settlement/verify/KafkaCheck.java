@@ -78,15 +78,21 @@ public final class KafkaCheck
     /** Returns the event after which engine.outputs and balance.events begin, or 0. */
     static long baseSeq(final RecordSource source)
     {
-        final long[] baseSeq = {0};
-        source.scan(KafkaTopics.ENGINE_OUTPUTS, source.beginOffsets(KafkaTopics.ENGINE_OUTPUTS), (record) ->
+        final long[] baseSeq = {-1};
+        // Retention may have emptied engine.outputs, but never reference.data.
+        for (final String topic : List.of(KafkaTopics.ENGINE_OUTPUTS, KafkaTopics.REFERENCE_DATA))
         {
-            baseSeq[0] = RecordHeaders.startsAfter(record).eventSeq();
+            if (baseSeq[0] < 0)
+            {
+                source.scan(topic, source.beginOffsets(topic), (record) ->
+                {
+                    baseSeq[0] = RecordHeaders.startsAfter(record).eventSeq();
+                    return false;
+                });
+            }
+        }
 
-            return false;
-        });
-
-        return baseSeq[0];
+        return Math.max(0, baseSeq[0]);
     }
 
     /**

@@ -12,6 +12,10 @@ import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
 import io.lockstep.settlement.source.SettlementEvent;
+import io.lockstep.settlement.verify.Check;
+import io.lockstep.settlement.verify.KafkaCheck;
+import io.lockstep.settlement.verify.KafkaReader;
+import io.lockstep.settlement.verify.VerifiedStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -161,6 +165,24 @@ class TopicRetentionTest
             read(configuration, KafkaTopics.REFERENCE_DATA).stream().map(ConsumerRecord::value).toArray());
         assertEquals(history.fork().shared().checkpoint(),
             RecordHeaders.startsAfter(read(configuration, KafkaTopics.ENGINE_OUTPUTS).get(5)));
+
+        assertVerified(configuration, kept);
+        try (Admin admin = KafkaClients.admin(configuration))
+        {
+            expire(admin, configuration.kafkaTopic(KafkaTopics.ENGINE_OUTPUTS), kept.size() - sharedSeq);
+        }
+        assertVerified(configuration, kept);
+    }
+
+    private static void assertVerified(final SettlementConfiguration configuration, final List<SettlementEvent> all)
+    {
+        final VerifiedStream verified = VerifiedStream.of(all);
+        final KafkaCheck check = new KafkaCheck(verified.stream(), verified.model());
+        try (KafkaReader reader = new KafkaReader(configuration))
+        {
+            reader.read(check);
+        }
+        assertEquals(List.of(), check.finish().stream().filter((it) -> !it.isOk()).map(Check::line).toList());
     }
 
     private static List<ConsumerRecord<byte[], byte[]>> read(
