@@ -73,6 +73,7 @@ class SinkRunnerTest
         private volatile SinkPosition start = SinkPosition.EMPTY;
         /** Rows beyond the position that the sink resumes from. */
         private volatile SinkPosition furthest = SinkPosition.EMPTY;
+        private volatile SinkPosition recent = SinkPosition.EMPTY;
         private volatile String otherWriter;
         private volatile boolean away;
         private volatile RuntimeException refusal;
@@ -186,6 +187,19 @@ class SinkRunnerTest
             held.clear();
             start = SinkPosition.EMPTY;
             furthest = SinkPosition.EMPTY;
+        }
+
+        @Override
+        public SinkPosition recentPosition()
+        {
+            return recent;
+        }
+
+        @Override
+        public void wipeToRecent()
+        {
+            wipe("");
+            start = recent;
         }
 
         @Override
@@ -515,6 +529,26 @@ class SinkRunnerTest
 
         orders(first).issue(SinkCommands.Command.REBUILD, "");
         await().atMost(20, TimeUnit.SECONDS).until(() -> hashes(cluster).equals(hashes(first.held)));
+    }
+
+    @Test
+    void shouldRebuildFromARecentEventOnlyIfTheNodesContinueIt()
+    {
+        cluster.addAll(EventStreamFixture.random(21, 300).events().subList(0, 300));
+        start();
+        awaitEvent(first, 300);
+        isFirstEventDeleted = true;
+
+        orders(first).issue(SinkCommands.Command.REBUILD, SinkCommands.RECENT);
+        await().atMost(20, TimeUnit.SECONDS).until(() -> first.status.error().contains("has kept no recent event"));
+        first.recent = SinkPosition.after(EventStreamFixture.random(22, 300).events().get(199));
+        orders(first).issue(SinkCommands.Command.REBUILD, SinkCommands.RECENT);
+        await().atMost(20, TimeUnit.SECONDS).until(() -> first.status.error().contains("replayed from event 201"));
+        assertEquals(hashes(cluster), hashes(first.held));
+
+        first.recent = SinkPosition.after(cluster.get(199));
+        orders(first).issue(SinkCommands.Command.REBUILD, SinkCommands.RECENT);
+        await().atMost(20, TimeUnit.SECONDS).until(() -> hashes(cluster.subList(200, 300)).equals(hashes(first.held)));
     }
 
     private static List<Long> hashes(final List<SettlementEvent> events)

@@ -29,6 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,6 +91,8 @@ public final class KafkaSink implements EventSink
     private final List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
     private final TopicHalts halts;
     private final TopicTracker tracker;
+    private final Path seedFile;
+    private final RecentSeedKeeper recentSeeds;
     private TopicWatcher watcher;
     private boolean isTracking;
     private WriterLease lease;
@@ -106,6 +110,8 @@ public final class KafkaSink implements EventSink
     private BalanceRecordSender legs;
     private String otherWriter;
     private SinkPosition held;
+    /** The event before {@link #held}. It has a successor, with which even idle nodes can prove it. */
+    private SinkPosition heldBefore = SinkPosition.EMPTY;
     /** A pending halt, to be thrown when the sink is next opened; or null. */
     private SinkHaltedException halt;
 
@@ -136,6 +142,8 @@ public final class KafkaSink implements EventSink
         balanceTopic = configuration.kafkaTopic(KafkaTopics.BALANCE_EVENTS);
         halts = new TopicHalts(configuration.journalDir());
         tracker = new TopicTracker(configuration, halts);
+        seedFile = TopicSeed.pendingFile(configuration.journalDir());
+        recentSeeds = new RecentSeedKeeper(configuration);
     }
 
     @Override
@@ -172,7 +180,7 @@ public final class KafkaSink implements EventSink
     @Override
     public void wipe(final String topics) throws Exception
     {
-        TopicSeed.delete(configuration.journalDir());
+        Files.deleteIfExists(seedFile);
         deleteTopics(topics);
     }
 
@@ -180,20 +188,40 @@ public final class KafkaSink implements EventSink
     @Override
     public void undo(final Fork fork, final SettlementEvent next) throws Exception
     {
-        final TopicSeed earlier = TopicSeed.read(configuration.journalDir());
-        if (null == earlier || earlier.start().eventSeq() > fork.sharedSeq())
+        TopicSeed seed = TopicSeed.read(seedFile);
+        if (null == seed || seed.start().eventSeq() > fork.sharedSeq())
         {
             final SinkPosition furthest = furthest();
-            if (0 == furthest.eventSeq() || Long.MAX_VALUE != tracker.refilledSeq() || null != halts.first())
+            final boolean isWhole =
+                0 != furthest.eventSeq() && Long.MAX_VALUE == tracker.refilledSeq() && null == halts.first();
+            if (!isWhole)
             {
                 throw new UndoRejectedException("a topic is empty, is being refilled, or has lost records");
             }
-            TopicSeed.of(configuration, furthest.eventSeq() < fork.sharedSeq() ? furthest : fork.shared())
-                .write(configuration.journalDir());
+            seed = TopicSeed.of(configuration, furthest.eventSeq() < fork.sharedSeq() ? furthest : fork.shared());
         }
+        recentSeeds.replace(seed);
+        beginAgain(seed);
+    }
+
+    @Override
+    public SinkPosition recentPosition()
+    {
+        final TopicSeed seed = recentSeeds.read();
+        return null == seed ? SinkPosition.EMPTY : seed.start();
+    }
+
+    @Override
+    public void wipeToRecent() throws Exception
+    {
+        beginAgain(recentSeeds.read());
+    }
+
+    private void beginAgain(final TopicSeed seed) throws Exception
+    {
+        seed.write(seedFile);
         deleteTopics("");
-        LOG.warn("engine.outputs and balance.events begin again after event {}",
-            TopicSeed.read(configuration.journalDir()).start().eventSeq());
+        LOG.warn("engine.outputs and balance.events begin again after event {}", seed.start().eventSeq());
     }
 
     private void plant(final TopicSeed seed) throws Exception
@@ -281,9 +309,9 @@ public final class KafkaSink implements EventSink
             .await(TopicResumeState.partitions(configuration.kafkaTopic("")), this::onWait);
         if (ends.get(outputs) > 0)
         {
-            TopicSeed.delete(configuration.journalDir());
+            Files.deleteIfExists(seedFile);
         }
-        final TopicSeed seed = TopicSeed.read(configuration.journalDir());
+        final TopicSeed seed = TopicSeed.read(seedFile);
         written = new TopicResumeState(configuration, tails, ends, referenceData, tracker, seed);
         baseText = written.base().isStart() ? null : RecordHeaders.text(written.base());
         ends.forEach(sends::expect);
@@ -293,6 +321,7 @@ public final class KafkaSink implements EventSink
         }
         endSeenNs = System.nanoTime();
         held = written.start();
+        heldBefore = SinkPosition.EMPTY;
         trackRefill();
         tails.close();
         tails = null;
@@ -395,10 +424,11 @@ public final class KafkaSink implements EventSink
                 .forEach((topic) -> halts.add(topic, ex.getMessage()));
             throw new KafkaException(ex.getMessage(), ex);
         }
+        heldBefore = batch.size() > 1 ? SinkPosition.after(batch.get(batch.size() - 2)) : held;
         held = SinkPosition.after(batch.get(batch.size() - 1));
         if (null != baseText && batch.get(0).eventSeq() == written.base().eventSeq() + 1)
         {
-            TopicSeed.delete(configuration.journalDir());
+            Files.deleteIfExists(seedFile);
         }
         if (batch.get(0).eventSeq() <= written.newest().eventSeq() && held.eventSeq() >= written.newest().eventSeq())
         {
@@ -512,6 +542,10 @@ public final class KafkaSink implements EventSink
             }
         }
         requireNoHalt();
+        if (isAtEnd())
+        {
+            recentSeeds.renewIfDue(heldBefore);
+        }
         return held;
     }
 

@@ -18,27 +18,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What topics that begin at a fork take over from the deleted ones. It is a file in the journal directory, from before
- * the deletion until engine.outputs has a record.
+ * What topics need to begin after an event. The pending seed is a file in the journal directory, from before the
+ * topics' deletion until engine.outputs has a record. A {@link RecentSeedKeeper} has another.
  *
  * @param start the event after which the topics begin.
  * @param references the events of reference.data up to there.
  */
 record TopicSeed(SinkPosition start, List<SettlementEvent> references)
 {
-    private static Path file(final Path directory)
+    static Path pendingFile(final Path directory)
     {
         return directory.resolve("kafka-seed.txt");
     }
 
     /** Returns null if there is none. */
-    static TopicSeed read(final Path directory) throws IOException
+    static TopicSeed read(final Path file) throws IOException
     {
-        if (!Files.exists(file(directory)))
+        if (!Files.exists(file))
         {
             return null;
         }
-        final List<SettlementEvent> events = Files.readAllLines(file(directory)).stream()
+        final List<SettlementEvent> events = Files.readAllLines(file).stream()
             .map((line) -> line.split(" ", -1))
             .map((words) -> new SettlementEvent(Long.parseLong(words[0]), Long.parseLong(words[1]),
             Long.parseLong(words[2]), Long.parseLong(words[3]), HexFormat.of().parseHex(words[4]))).toList();
@@ -71,18 +71,13 @@ record TopicSeed(SinkPosition start, List<SettlementEvent> references)
         return new TopicSeed(start, references);
     }
 
-    void write(final Path directory)
+    void write(final Path file)
     {
         final Checkpoint last = start.checkpoint();
         final SettlementEvent head =
             new SettlementEvent(last.eventSeq(), last.position(), last.chainHash(), start.chainId(), new byte[0]);
-        DurableFiles.write(file(directory), Stream.concat(Stream.of(head), references.stream())
+        DurableFiles.write(file, Stream.concat(Stream.of(head), references.stream())
             .map((it) -> it.eventSeq() + " " + it.position() + " " + it.chainHash() + " " + it.chainId() + " " +
             HexFormat.of().formatHex(it.bytes()) + "\n").collect(Collectors.joining()));
-    }
-
-    static void delete(final Path directory) throws IOException
-    {
-        Files.deleteIfExists(file(directory));
     }
 }

@@ -157,6 +157,18 @@ public interface EventSink extends AutoCloseable
         throw new UndoRejectedException("this store has no undo");
     }
 
+    /** Returns a recent event after which the store can begin again; {@link SinkPosition#EMPTY} if there is none. */
+    default SinkPosition recentPosition()
+    {
+        return SinkPosition.EMPTY;
+    }
+
+    /** As {@link #wipe}, but the store then begins after {@link #recentPosition}. It is idempotent. */
+    default void wipeToRecent() throws Exception
+    {
+        throw new UnsupportedOperationException(name() + " has no recent position");
+    }
+
     /** Forgets the causes of a halt that the sink keeps until an operator resumes it. */
     default void resume()
     {

@@ -49,21 +49,22 @@ final class RebuildGuard
     /**
      * Returns why the store must not be wiped, or null if it may be.
      *
+     * @param start the event after which the store would be refilled.
      * @param furthest asks for the last event of which the store holds anything.
      * @param isWhole false if only some of Kafka's topics are to be wiped.
      * @throws IllegalStateException if no node answers, so that the rebuild must wait.
      */
-    String objection(final Callable<SinkPosition> furthest, final boolean isWhole) throws Exception
+    String objection(final SinkPosition start, final Callable<SinkPosition> furthest, final boolean isWhole)
+        throws Exception
     {
         try
         {
-            final long chainId = eventAfter(SinkPosition.EMPTY).chainId();
-
-            return unrecordedLoss(chainId, furthest.call(), isWhole);
+            return unrecordedLoss(eventAfter(start).chainId(), furthest.call(), isWhole);
         }
         catch (final TailHaltedException ex)
         {
-            return "the events cannot be replayed from event 1; resume continues the store: " + ex.getMessage();
+            return "the events cannot be replayed from event " + (start.eventSeq() + 1) +
+                "; resume continues the store: " + ex.getMessage();
         }
     }
 

@@ -47,6 +47,8 @@ public final class SinkCommands
 
     /** The argument of a rebuild that need only undo what follows the newest recorded fork. */
     public static final String UNDO = "undo";
+    /** The argument of a rebuild that begins at a recent event instead of the first. */
+    public static final String RECENT = "recent";
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkCommands.class);
 

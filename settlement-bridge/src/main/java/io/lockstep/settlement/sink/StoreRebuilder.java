@@ -39,7 +39,11 @@ final class StoreRebuilder
     /** The command stays pending until it is done, so a restart repeats it. */
     void run(final String argument, final Supplier<Fork> forks) throws Exception
     {
-        if (!SinkCommands.UNDO.equals(argument))
+        if (SinkCommands.RECENT.equals(argument))
+        {
+            wipeToRecent();
+        }
+        else if (!SinkCommands.UNDO.equals(argument))
         {
             wipe(argument, "");
         }
@@ -60,18 +64,37 @@ final class StoreRebuilder
         commands.done(SinkCommands.Command.REBUILD);
     }
 
-    /** Drops a rebuild that the guard rejects. Left pending, it would wipe the store unasked once the cause is gone. */
     private void wipe(final String topics, final String note) throws Exception
     {
-        final String objection = guard.objection(sink::furthest,
+        final String objection = guard.objection(SinkPosition.EMPTY, sink::furthest,
             topics.isEmpty() || Arrays.stream(topics.split(" ")).distinct().count() >= REBUILT_TOPICS);
         if (null != objection)
         {
-            commands.done(SinkCommands.Command.REBUILD);
-            throw new SinkHaltedException("rebuild rejected, and the store is unchanged: " + objection + note);
+            throw reject(objection + note);
         }
         guard.discardLostJournal();
         sink.wipe(topics);
+    }
+
+    private void wipeToRecent() throws Exception
+    {
+        final SinkPosition start = sink.recentPosition();
+        final String objection = 0 == start.eventSeq() ?
+            "this bridge has kept no recent event; rebuild without --recent" :
+            guard.objection(start, sink::furthest, true);
+        if (null != objection)
+        {
+            throw reject(objection);
+        }
+        beginJournalAt(start, "beginning again after event " + start.eventSeq());
+        sink.wipeToRecent();
+    }
+
+    /** Drops the command. Left pending, it would wipe the store unasked once the cause is gone. */
+    private SinkHaltedException reject(final String reason)
+    {
+        commands.done(SinkCommands.Command.REBUILD);
+        return new SinkHaltedException("rebuild rejected, and the store is unchanged: " + reason);
     }
 
     private void undo(final Fork fork) throws Exception
@@ -96,17 +119,21 @@ final class StoreRebuilder
             }
         }
         final SettlementEvent next = requireNext(fork.shared());
-
-        // Without a position the tail would fill the journal from event 1, and new events would wait for that.
-        status.position(fork.shared());
-        status.retrying("undoing the events after " + fork.sharedSeq());
-        guard.discardLostJournal();
-        if (feed.journal().lastEventSeq() < fork.sharedSeq())
-        {
-            feed.journalDamaged().accept("it begins anew at the fork");
-        }
+        beginJournalAt(fork.shared(), "undoing the events after " + fork.sharedSeq());
         sink.undo(fork, next);
         LOG.warn("sink {} has undone the events after {}", sink.name(), fork.sharedSeq());
+    }
+
+    /** Without a position the tail would fill the journal from event 1, and new events would wait for that. */
+    private void beginJournalAt(final SinkPosition start, final String activity) throws InterruptedException
+    {
+        status.position(start);
+        status.retrying(activity);
+        guard.discardLostJournal();
+        if (feed.journal().lastEventSeq() < start.eventSeq())
+        {
+            feed.journalDamaged().accept("it begins anew after event " + start.eventSeq());
+        }
     }
 
     private SettlementEvent requireNext(final SinkPosition position) throws Exception

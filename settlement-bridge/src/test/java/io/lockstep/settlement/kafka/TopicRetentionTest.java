@@ -174,6 +174,38 @@ class TopicRetentionTest
         assertVerified(configuration, kept);
     }
 
+    @Test
+    void shouldBeginAtARecentEventAfterAllTopicsWereLost() throws Exception
+    {
+        final SettlementConfiguration configuration = configuration("-1", "-1");
+        final SinkPosition recent = SinkPosition.after(events.get(398));
+        try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
+        {
+            assertEquals(SinkPosition.EMPTY, sink.recentPosition());
+            sink.open();
+            sink.write(events.subList(0, 400));
+            sink.check();
+            sink.write(events.subList(400, 500));
+        }
+        try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
+        {
+            sink.wipe("");
+            assertEquals(SinkPosition.EMPTY, sink.open());
+            sink.write(events.subList(0, 50));
+            sink.check();
+        }
+        try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
+        {
+            assertEquals(recent, sink.recentPosition(), "the refill has left it alone");
+            sink.wipeToRecent();
+            assertEquals(recent, sink.open());
+            sink.write(events.subList(399, events.size()));
+        }
+
+        assertEquals(events.size() - 399, read(configuration, KafkaTopics.ENGINE_OUTPUTS).size());
+        assertVerified(configuration, events);
+    }
+
     private static void assertVerified(final SettlementConfiguration configuration, final List<SettlementEvent> all)
     {
         final VerifiedStream verified = VerifiedStream.of(all);

@@ -240,8 +240,12 @@ public final class SettlementCommand extends BaseCommand
         @Parameters(paramLabel = "TOPIC", arity = "0..*",
             description = "engine.outputs, balance.events or reference.data. Default: all three")
         final List<String> topics,
+        @Option(names = "--recent",
+            description = "Begin all three topics at an event of the last hour that they had, not at the first.")
+        final boolean isRecent,
         @Mixin final Confirmation confirmation)
     {
+        require(!isRecent || null == topics, "--recent: rebuilds all three topics, so it takes no TOPIC");
         final Bridge bridge = Bridge.of(option);
         final List<String> all = List.of("engine.outputs", "balance.events", "reference.data");
         final List<String> wanted = null == topics || topics.isEmpty() ? all : topics;
@@ -251,7 +255,7 @@ public final class SettlementCommand extends BaseCommand
                 topic + " cannot be rebuilt from events; expected one of " + String.join(", ", all));
         }
         requireYes(confirmation, "delete " + String.join(", ", wanted) + " and rebuild them");
-        return order(bridge, List.of(KAFKA), "rebuild", String.join(" ", wanted));
+        return order(bridge, List.of(KAFKA), "rebuild", isRecent ? "recent" : String.join(" ", wanted));
     }
 
     private void requireYes(final Confirmation confirmation, final String what)
