@@ -2,6 +2,7 @@ package io.lockstep.settlement.cql;
 
 import io.lockstep.client.OrderTypes;
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
@@ -11,6 +12,7 @@ import io.lockstep.sbe.event.OrderReducedDecoder;
 import io.lockstep.sbe.event.OrderRenamedDecoder;
 import io.lockstep.sbe.event.OrderTriggeredDecoder;
 import io.lockstep.sbe.event.TradeDecoder;
+import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
 import io.lockstep.settlement.sink.Fork;
 import io.lockstep.settlement.source.SettlementEvent;
 
@@ -41,6 +43,7 @@ final class OrderRestorer
     /** By account: its first lost report. */
     private final Map<Object, Long> firstReports = new HashMap<>();
     private final Set<RowKey> trailingStops = new HashSet<>();
+    private final Set<RowKey> lostClientIds = new HashSet<>();
 
     /** What the lost history has done to one order. */
     private static final class Change
@@ -87,6 +90,10 @@ final class OrderRestorer
             else if (Table.TRAILING_STOPS == row.table() && !isOfLostOrder(row, fork))
             {
                 trailingStops.add(row.key());
+            }
+            else if (Table.ORDERS_BY_CLIENT_ID == row.table())
+            {
+                lostClientIds.add(row.key());
             }
             else if (Table.ORDERS == row.table())
             {
@@ -254,10 +261,36 @@ final class OrderRestorer
             .set("updated_at_ns", fork.sharedTimeNs());
     }
 
-    /** A lost order may have taken the client id of one that is open again. An earlier run may have restored that. */
-    private void restoreClientIds()
+    /** Returns the last closed order of each client id that a lost order has taken, if the core remembers one. */
+    private Map<RowKey, Object> closedOwners()
     {
         final Map<RowKey, Object> owners = new HashMap<>();
+        if (lostClientIds.isEmpty())
+        {
+            return owners;
+        }
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final ClosedOrderRecordDecoder order = new ClosedOrderRecordDecoder();
+        fork.state().accept((buffer, offset) ->
+        {
+            if (ClosedOrderRecordDecoder.TEMPLATE_ID == header.wrap(buffer, offset).templateId() &&
+                order.wrapAndApplyHeader(buffer, offset, header).orderId() <= fork.highestOrderId())
+            {
+                final RowKey key = RowKey.of(
+                    Table.ORDERS_BY_CLIENT_ID, order.accountId(), order.clientOrderId(), order.instrumentId());
+                if (lostClientIds.contains(key))
+                {
+                    owners.put(key, order.orderId());
+                }
+            }
+        });
+        return owners;
+    }
+
+    /** A lost order may have taken the client id of an earlier one. An earlier run may have restored that. */
+    private void restoreClientIds()
+    {
+        final Map<RowKey, Object> owners = closedOwners();
         for (final Row stored : store.read(changes.keySet().stream().map((id) -> RowKey.of(Table.ORDERS, id)).toList()))
         {
             final Row order = plan.restored.getOrDefault(stored.key(), stored);

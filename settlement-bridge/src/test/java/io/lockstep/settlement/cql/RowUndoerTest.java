@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -114,11 +115,9 @@ class RowUndoerTest
             if (null == found && Table.ORDERS_BY_CLIENT_ID == key.table() && UndoPlan.lastSeqOf(wanted) <= forkSeq &&
                 actual.deleted.contains(key))
             {
-                // A lost order has reused the id. Only an order that is still open at the fork gets it back.
+                // The core remembers each closed order of these histories, but only by its last client id.
                 final Row order = expected.rows.rows().get(RowKey.of(Table.ORDERS, wanted.get("order_id")));
-                assertTrue(UndoPlan.lastSeqOf(order) > forkSeq || null != order.get("close_reason") ||
-                    "FILLED".equals(order.get("status")) ||
-                    !order.get("client_order_id").equals(wanted.get("client_order_id")), key::toString);
+                assertNotEquals(order.get("client_order_id"), wanted.get("client_order_id"), key::toString);
                 continue;
             }
             assertNotNull(found, () -> "missing " + key);
