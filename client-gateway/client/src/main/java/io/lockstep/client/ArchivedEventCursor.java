@@ -9,6 +9,8 @@ import io.lockstep.sbe.archive.EventFileName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Deque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -27,6 +29,7 @@ final class ArchivedEventCursor implements AutoCloseable
     private final ExecutorService loader;
     private final long endPosition;
     private final boolean skipsLostFiles;
+    private final Queue<String> skippedFiles = new ConcurrentLinkedQueue<>();
     /** The unread files. Only the loader's thread uses it. */
     private Deque<EventFileName> names;
     private Future<EventFile> next;
@@ -77,9 +80,16 @@ final class ArchivedEventCursor implements AutoCloseable
                 {
                     throw ex;
                 }
+                skippedFiles.add(ex.getMessage());
             }
         }
         return null;
+    }
+
+    /** Returns what was wrong with the next file that was left out, or null. */
+    String pollSkippedFile()
+    {
+        return skippedFiles.poll();
     }
 
     /** Whether the node can continue from this position. */

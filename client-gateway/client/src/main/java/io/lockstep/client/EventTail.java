@@ -355,7 +355,7 @@ public final class EventTail implements AutoCloseable
         // The handler may close the tail.
         while (count < fragmentLimit && null == handlerFailure && null != archived)
         {
-            final EventFile file = cursor.seek(verifier.position(), nowNs);
+            final EventFile file = seekArchived(cursor, nowNs);
             if (null == file)
             {
                 break;
@@ -383,6 +383,22 @@ public final class EventTail implements AutoCloseable
             }
         }
         return count;
+    }
+
+    private EventFile seekArchived(final ArchivedEventCursor cursor, final long nowNs)
+    {
+        try
+        {
+            return cursor.seek(verifier.position(), nowNs);
+        }
+        finally
+        {
+            for (String fault = cursor.pollSkippedFile(); null != fault; fault = cursor.pollSkippedFile())
+            {
+                context.errorHandler().onError(
+                    new AeronException("skipped a file of the event archive: " + fault, AeronException.Category.WARN));
+            }
+        }
     }
 
     private ControlledFragmentHandler.Action onFragment(

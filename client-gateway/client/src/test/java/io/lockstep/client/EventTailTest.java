@@ -480,6 +480,7 @@ class EventTailTest
         final Path first = archive.path(expected.file(0).name());
         Files.write(first, EventScript.flip(1_000).apply(Files.readAllBytes(first)));
         assertSkipsTo(expected.firstOfTerm(1), archive.dir());
+        assertTrue(problems.stream().anyMatch((it) -> it.contains(first.toString())), problems::toString);
 
         Files.delete(first);
         assertSkipsTo(expected.firstOfTerm(1), archive.dir());
