@@ -337,7 +337,10 @@ public final class HostRestorer
         {
             if (!others.isRunning(id))
             {
-                others.awaitJournal(own.get(Role.BRIDGE));
+                others.awaitJournal(own.get(Role.BRIDGE),
+                    Optional.ofNullable(folder).flatMap(RestoreManifest::read)
+                    .map(RestoreManifest::lastCommonEventSeq).orElse(0L),
+                    own.containsKey(Role.NODE) || !oldData.isEmpty());
             }
         }
 

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * are restored, and only starts them. Two invariants give the order:
  * <ul>
  * <li>No gateway, feed or bridge meets the restored nodes with what it knows of the lost history.
- * <li>The journal has every event that a gateway could have acknowledged, before the record is made from it.
+ * <li>The journal has every event that a gateway could have acknowledged, before the record is made from it. Only a
+ * journal that {@link #isFarBehind} is passed over, and only if the record can read an old node's data instead.
  * </ul>
  */
 public final class RestoreProcedure
@@ -19,6 +20,8 @@ public final class RestoreProcedure
     public static final int OPEN = 3;
     public static final String REVIEW_ADVICE =
         "Next: read the record, waive what must not be applied, and repeat this without --review";
+
+    private static final long FAR_BEHIND_EVENTS = 1_000_000;
 
     /** How far a run goes. A later run with a further goal continues. */
     public enum Goal
@@ -56,6 +59,15 @@ public final class RestoreProcedure
         this.machine = machine;
         // Once the corrections are applied, nothing is left to review.
         this.goal = Goal.RECORDED == goal && machine.isRecorder() && !machine.isDue(Role.BRIDGE) ? Goal.DONE : goal;
+    }
+
+    /**
+     * Whether a journal lacks much of what even the backup has. It may be on its way from the first event, which takes
+     * time in proportion to the exchange's age.
+     */
+    public static boolean isFarBehind(final long journaledSeq, final long sharedSeq)
+    {
+        return journaledSeq + FAR_BEHIND_EVENTS < sharedSeq;
     }
 
     /** Returns the exit code. */

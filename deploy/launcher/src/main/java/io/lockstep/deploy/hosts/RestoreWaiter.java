@@ -85,11 +85,27 @@ final class RestoreWaiter
         return hosts.isEmpty() ? "" : "this restore's command on " + hosts;
     }
 
-    /** If the old nodes still run, the journal takes all their events, so that the record lacks none. */
-    void awaitJournal(final ClusterProcess bridge)
+    /**
+     * If the old nodes still run, the journal takes all their events, so that the record lacks none.
+     *
+     * @param sharedSeq the backup's last event, or 0 if it is unknown.
+     * @param hasOldData whether the record can read an old node's data on this host.
+     */
+    void awaitJournal(final ClusterProcess bridge, final long sharedSeq, final boolean hasOldData)
     {
         final long last = leaderPosition(NodeStatus::eventSeq);
         final LongSupplier journaled = () -> poll(bridge).bridge().stage(BridgeStatus.JOURNAL).eventSeq();
+        final long firstSeq = journaled.getAsLong();
+        if (firstSeq >= 0 && last >= 0 && RestoreProcedure.isFarBehind(firstSeq, sharedSeq))
+        {
+            if (hasOldData)
+            {
+                progress.say("the journal is far behind the backup, so the record reads the old node's data instead");
+                return;
+            }
+            progress.say("the journal has only " + firstSeq + " of the old nodes' " + last + " events. To save the " +
+                "wait, interrupt this command, and repeat it with --old-data and a copy of an old node's data");
+        }
         for (long reached = journaled.getAsLong(); reached < last; reached = journaled.getAsLong())
         {
             final long before = reached;

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -189,6 +190,26 @@ class HostRestorerTest
         }, new Progress(System.out)).awaitOpen(ID);
 
         assertEquals("NONE", leader.get("closure"));
+    }
+
+    /** The journal gains a million events with each poll. */
+    @ParameterizedTest
+    @CsvSource({"4000000, true, false", "4000000, false, true", "1500000, true, true"})
+    void shouldPassOverAJournalThatIsFarBehindOnlyIfOldDataIsAtHand(
+        final long sharedSeq, final boolean hasOldData, final boolean isAwaited)
+    {
+        final long lastSeq = 9_000_000;
+        leader = Map.of("eventSeq", lastSeq);
+        final AtomicLong journaled = new AtomicLong();
+        final List<ClusterProcess> all = new InstalledHost(host.root()).processes();
+        final ClusterProcess bridge = all.stream().filter((it) -> Role.BRIDGE == it.role()).findFirst().orElseThrow();
+
+        new RestoreWaiter(all, (asked) -> new SystemStatus(asked.stream().map((it) -> bridge != it ? poll(it) :
+            new SystemStatus.Entry(it.name(), it.host(), 0, 0, "",
+            Map.of("journal", Map.of("eventSeq", journaled.addAndGet(1_000_000))), true)).toList()),
+            new Progress(System.out)).awaitJournal(bridge, sharedSeq, hasOldData);
+
+        assertEquals(isAwaited, journaled.get() >= lastSeq);
     }
 
     private int restore(final boolean isReview)

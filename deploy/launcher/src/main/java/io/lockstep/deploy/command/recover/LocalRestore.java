@@ -163,7 +163,7 @@ public final class LocalRestore
                 exchange.start(Instance.BRIDGE);
             }
             final BridgeStatusClient bridge = new BridgeStatusClient(instance);
-            if (sharedSeq > JOURNAL_STEP_EVENTS && isFarBehind(bridge, sharedSeq))
+            if (RestoreProcedure.isFarBehind(0, sharedSeq) && isFarBehind(bridge, sharedSeq))
             {
                 progress.say("the journal is far behind the backup, so the record reads the old nodes' data instead");
                 return;
@@ -185,11 +185,11 @@ public final class LocalRestore
         }
     }
 
-    /** A journal that begins with the first event would take time in proportion to the exchange's age. */
+    /** A bridge that has just started reports 0 until it has opened its journal. */
     private static boolean isFarBehind(final BridgeStatusClient bridge, final long sharedSeq)
     {
         Await.until(JOURNAL_STALL_MS, () -> bridge.storedSeqs("journal")[0] > 0);
-        return bridge.storedSeqs("journal")[0] + JOURNAL_STEP_EVENTS < sharedSeq;
+        return RestoreProcedure.isFarBehind(bridge.storedSeqs("journal")[0], sharedSeq);
     }
 
     private Set<String> processes(final Predicate<String> which)
