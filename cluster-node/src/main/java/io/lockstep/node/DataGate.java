@@ -6,6 +6,7 @@ import io.lockstep.node.integrity.Finding.State;
 import io.lockstep.node.integrity.SetAsideStore;
 import io.lockstep.node.integrity.TruncationGuard;
 import io.lockstep.node.integrity.Watermark;
+import io.lockstep.node.storage.HistoryMarker;
 import io.lockstep.node.storage.NodeRebuilder;
 import io.lockstep.node.storage.RestoreGuard;
 import io.lockstep.restore.CreationMarker;
@@ -249,13 +250,20 @@ final class DataGate
                 "lockstep cluster replace";
         }
 
-        final long neededBytes = State.TAIL_LOST == loss.state() ? 0 : NodeRebuilder.sizeOfCopy(dataDir);
+        final long neededBytes = State.TAIL_LOST == loss.state() ? 0 : sizeOfCopy(leader);
         if (dataDir.toFile().getUsableSpace() < neededBytes)
         {
             return "A new copy needs " + (neededBytes >> 20) + " MB beside the present one. Free that much, or move " +
                 "the content of " + dataDir + " to another disk";
         }
         return null;
+    }
+
+    private long sizeOfCopy(final NodeStatus leader)
+    {
+        final boolean isMember = leader.nodeId() >= 0 && leader.nodeId() < configuration.members().size();
+        return NodeRebuilder.sizeOfCopy(dataDir, leader,
+            isMember ? PeerHttpClient.get(configuration.members().get((int)leader.nodeId()), HistoryMarker.PAGE) : "");
     }
 
     private NodeStatus leaderStatus()

@@ -68,11 +68,18 @@ public final class NodeRebuilder implements ClusterBackupEventsListener
         return Files.exists(dataDir.resolve(MARK));
     }
 
-    /** The disk space that a copy needs, judging by the segment files of a directory. */
-    public static long sizeOfCopy(final Path dataDir)
+    /**
+     * The disk space that a copy needs. The directory's own size is only a lower bound, because the node may have been
+     * down for long.
+     *
+     * @param firstEventPage the leader's {@link HistoryMarker#PAGE}; blank if it has none.
+     */
+    public static long sizeOfCopy(final Path dataDir, final NodeStatus leader, final String firstEventPage)
     {
         final Path archiveDir = dataDir.resolve(StorageContext.ARCHIVE_FOLDER);
-        return Files.isDirectory(archiveDir) ? UncheckedIo.sizeBytes(archiveDir) : 0;
+        final long eventBytes = HistoryMarker.positions(List.of(firstEventPage)).stream()
+            .mapToLong((first) -> leader.eventPosition() - first).findAny().orElse(0);
+        return Math.max(eventBytes, Files.isDirectory(archiveDir) ? UncheckedIo.sizeBytes(archiveDir) : 0);
     }
 
     /** Deletes the remains of an interrupted copy. Call this before the archive starts. */

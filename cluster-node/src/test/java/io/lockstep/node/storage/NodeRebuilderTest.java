@@ -6,9 +6,11 @@ import io.lockstep.status.NodeStatus;
 import io.lockstep.testing.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -69,5 +71,16 @@ class NodeRebuilderTest
         assertTrue(NodeRebuilder.canCopy(List.of(ELECTING, ELECTING)));
         assertFalse(NodeRebuilder.canCopy(List.of(ELECTING, NodeStatus.SILENT)));
         assertFalse(NodeRebuilder.canCopy(List.of(NO_SNAPSHOT, NO_SNAPSHOT)));
+    }
+
+    @Test
+    void shouldNeedRoomForTheLeadersEventsHoweverSmallTheStaleCopyIs(@TempDir final Path dataDir) throws IOException
+    {
+        Files.write(Files.createDirectory(dataDir.resolve(StorageContext.ARCHIVE_FOLDER)).resolve("a"), new byte[100]);
+        final NodeStatus leader = NodeStatus.parse("{\"eventPosition\":9000000}");
+
+        assertEquals(8_000_000, NodeRebuilder.sizeOfCopy(dataDir, leader, "1000000\n"));
+        assertEquals(100, NodeRebuilder.sizeOfCopy(dataDir, leader, "8999990\n"));
+        assertEquals(100, NodeRebuilder.sizeOfCopy(dataDir, leader, ""));
     }
 }
