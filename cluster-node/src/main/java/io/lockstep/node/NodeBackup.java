@@ -134,11 +134,19 @@ public final class NodeBackup implements Callable<Integer>
     private static void requireHistory(final StorageContext storage, final Path folder) throws IOException
     {
         final var events = CatalogImage.read(folder.resolve(StorageContext.ARCHIVE_FOLDER)).newestEvents();
-        if (storage.peerStatuses().stream().anyMatch(NodeStatus::lacksHistory) &&
-            HistoryMarker.positions(storage.askPeers(HistoryMarker.PAGE)).stream()
-            .anyMatch((wanted) -> wanted + events.files().fileLength() <= events.startPosition()))
+        requireHistory(storage.peerStatuses(), HistoryMarker.positions(storage.askPeers(HistoryMarker.PAGE)),
+            events.startPosition(), events.files().fileLength());
+    }
+
+    /** @param wanted the first event position that each node holds, or still fetches. */
+    static void requireHistory(
+        final List<NodeStatus> nodes, final List<Long> wanted, final long startPosition, final long segmentLength)
+        throws IOException
+    {
+        if (nodes.stream().anyMatch(NodeStatus::lacksHistory) &&
+            wanted.stream().anyMatch((position) -> position + segmentLength <= startPosition))
         {
-            throw new IOException("the backup lacks the events before position " + events.startPosition() +
+            throw new IOException("the backup lacks the events before position " + startPosition +
                 ", which a node is still fetching; repeat it when one has missingHistoryBytes 0");
         }
     }
