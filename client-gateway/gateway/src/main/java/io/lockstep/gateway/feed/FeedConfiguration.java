@@ -64,6 +64,8 @@ public final class FeedConfiguration
         "checkpoint.interval.ms", Rule.number(10, 86_400_000, "ms"), "60000", "time between two checkpoints");
     private static final Setting<List<Endpoint>> CHECKPOINT_PEERS = KEYS.addOptional("checkpoint.peers",
         Rule.endpoints(), "none", "status ports of other feeds, from which a feed without a checkpoint copies one");
+    private static final Setting<Boolean> STARTS_AT_SNAPSHOT = KEYS.add("start.at.snapshot", Rule.flag(), "false",
+        "whether a feed without a checkpoint begins a new session at the nodes' snapshot, and not at the first event");
     private static final Setting<Path> AERON_DIR =
         KEYS.addOptional("aeron.dir", Rule.path(), "a new one", "directory of the Aeron media driver");
 
@@ -102,6 +104,11 @@ public final class FeedConfiguration
     List<Endpoint> checkpointPeers()
     {
         return Objects.requireNonNullElse(values.get(CHECKPOINT_PEERS), List.of());
+    }
+
+    boolean startsAtSnapshot()
+    {
+        return values.get(STARTS_AT_SNAPSHOT);
     }
 
     String feedHost()

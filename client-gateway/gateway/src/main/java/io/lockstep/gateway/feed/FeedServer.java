@@ -151,14 +151,16 @@ public final class FeedServer implements AutoCloseable
         final SnapshotFetcher fetcher = new SnapshotFetcher(
             String.join(",", configuration.archives()), configuration.egressHost(), aeronDir, key);
         // With an event archive, the first event is missing only by a fault, which a new session must not hide.
+        final boolean mayUseSnapshot = null == configuration.eventArchive() || configuration.startsAtSnapshot();
         final Supplier<SnapshotModelBuilder> snapshots = () ->
-            null == configuration.eventArchive() ? fetcher.newest(1, Thread.currentThread()::isInterrupted) : null;
+            mayUseSnapshot ? fetcher.newest(1, Thread.currentThread()::isInterrupted) : null;
         return new FeedSource(leader, configuration.archives(), () -> new EventTail.Context()
             .eventArchive(configuration.eventArchive())
             .responseHost(configuration.egressHost())
             .aeronDirectoryName(aeronDir)
             .key(key)
-            .errorHandler(errorHandler), snapshots, checkpoints, increments, System::nanoTime);
+            .errorHandler(errorHandler), snapshots, checkpoints, increments, System::nanoTime)
+            .preferSnapshot(configuration.startsAtSnapshot());
     }
 
     /** Whether the feed has stopped for good. The log has the reason. */

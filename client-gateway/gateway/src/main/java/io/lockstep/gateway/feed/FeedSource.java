@@ -47,6 +47,7 @@ final class FeedSource implements EventHandler, AutoCloseable
     /** The checkpoint whose last event has not been read again yet, or null. */
     private FeedCheckpoint unproven;
     private boolean isOtherHistory;
+    private boolean prefersSnapshot;
     private long startEventSeq;
     private long eventSeq;
     private long position;
@@ -76,6 +77,13 @@ final class FeedSource implements EventHandler, AutoCloseable
         this.increments = new CatchUpFilter(increments);
         this.clock = clock;
         beginWithNextCheckpoint();
+    }
+
+    /** Has a feed without a checkpoint try the nodes' snapshot before the first event. Call it before a poll. */
+    FeedSource preferSnapshot(final boolean isPreferred)
+    {
+        prefersSnapshot = isPreferred;
+        return this;
     }
 
     private void beginWithNextCheckpoint()
@@ -129,23 +137,40 @@ final class FeedSource implements EventHandler, AutoCloseable
 
     private int pollFirstEvent()
     {
+        if (prefersSnapshot)
+        {
+            prefersSnapshot = false;
+            if (beginAtSnapshot("start.at.snapshot is true"))
+            {
+                return 1;
+            }
+        }
         try
         {
             return tail.poll(1);
         }
         catch (final TailHaltedException ex)
         {
-            final SnapshotModelBuilder snapshot = snapshots.get();
-            if (null == snapshot)
+            if (!beginAtSnapshot(ex.getMessage()))
             {
                 throw ex;
             }
-            LOGGER.warn("a new session begins with the nodes' snapshot at event {}, because {}",
-                snapshot.eventSeq(), ex.getMessage());
-            translator = snapshot.feedTranslator(increments);
-            beginAt(new Checkpoint(snapshot.eventSeq(), snapshot.eventPosition(), snapshot.chainHash()));
             return 1;
         }
+    }
+
+    private boolean beginAtSnapshot(final String reason)
+    {
+        final SnapshotModelBuilder snapshot = snapshots.get();
+        if (null == snapshot)
+        {
+            return false;
+        }
+        LOGGER.warn("a new session begins with the nodes' snapshot at event {}, because {}",
+            snapshot.eventSeq(), reason);
+        translator = snapshot.feedTranslator(increments);
+        beginAt(new Checkpoint(snapshot.eventSeq(), snapshot.eventPosition(), snapshot.chainHash()));
+        return true;
     }
 
     private int pollProof()

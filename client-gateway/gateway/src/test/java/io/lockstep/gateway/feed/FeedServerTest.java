@@ -205,6 +205,10 @@ class FeedServerTest
         assertEquals(0, sent.limit());
         assertEquals(2, status(portA).get("orders").asInt());
         assertEquals(1, status(portA).get("sequence").asInt());
+
+        launchFeed("b", portB, Map.of("start.at.snapshot", "true"));
+        assertEquals(2, status(portB).get("orders").asInt());
+        assertEquals(1, status(portB).get("sequence").asInt(), "from the first event it would be 2");
     }
 
     @Test
