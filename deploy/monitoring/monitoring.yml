@@ -435,6 +435,18 @@ alerts:
     Read the node's log for the reason, and repair the store. Move a damaged file out of the folder; the node writes it
     again. Then run "lockstep archive check".
 
+- name: LockstepHistoryFetchStalled
+  severity: warning
+  for: 5m
+  expr: lockstep_history_missing_bytes > 0 and changes(lockstep_history_missing_bytes[10m]) == 0
+  summary: "{{ $labels.instance }} lacks older events, and fetches none."
+  meaning: >-
+    It was replaced, restored or seeded from a snapshot, and no source has its next segment. Trading continues. If every
+    node lacks those events, no backup succeeds.
+  action: >-
+    Read its log for "retrying the fetch of older events". Start a node that has them, mount the event archive, or link a
+    backup as the log says.
+
 - name: LockstepClockOff
   severity: warning
   for: 2m

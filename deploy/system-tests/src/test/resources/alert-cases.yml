@@ -202,6 +202,10 @@ cases:
   series: {'lockstep_storage_repair_age_seconds{instance="n0"}': 60x400}
 - alert: LockstepStorageDamaged
   series: {'lockstep_storage_damaged_ranges{instance="n0"}': 1x400}
+- alert: LockstepHistoryFetchStalled
+  series: {'lockstep_history_missing_bytes{instance="n0"}': 67108864x400}
+- series: # the older events arrive
+    'lockstep_history_missing_bytes{instance="n0"}': 900000-1000x400
 - alert: LockstepSnapshotFailed
   series: {'lockstep_snapshot_failures_total{instance="n0"}': 0x130 1x270}
 - alert: LockstepEventArchiveStalled

@@ -9,6 +9,7 @@ import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.monitoring.FaultyExchange.Wrong;
 import io.lockstep.deploy.parts.CqlSessions;
+import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.sbe.common.ClosureReason;
@@ -148,6 +149,8 @@ final class Causes
             cause("the store of a node's event archive is not mounted", () ->
                 exchange.restart(follower(), Wrong.configuration("events.archive.dir=not-mounted\n")), this::mend,
                 "LockstepEventArchiveStalled"),
+            cause("a file is in the way of a replaced node's older events", this::blockHistory, this::replaceNode,
+                "LockstepHistoryFetchStalled"),
             cause("a node may make no files for a snapshot", this::lockArchive, this::unlockArchive,
                 "LockstepSnapshotFailed"));
     }
@@ -292,6 +295,25 @@ final class Causes
         exchange.kill(faulty);
         DirectoryTree.delete(exchange.instance().data(faulty));
         exchange.mend();
+    }
+
+    /** A copy leaves out only whole segments of 64 MiB. */
+    private void blockHistory() throws IOException
+    {
+        exchange.load("sbe", 2_000);
+        final NodeStatusClient nodes = new NodeStatusClient(exchange.instance());
+        while (nodes.ofLeader().eventPosition() <= 64 << 20)
+        {
+            exchange.awaitEvents(20_000);
+        }
+        mend();
+        new SnapshotRequester(exchange.instance()).take();
+        faulty = follower();
+        exchange.kill(faulty);
+        final Path dataDir = exchange.instance().data(faulty);
+        DirectoryTree.delete(dataDir);
+        Files.createFile(Files.createDirectories(dataDir).resolve("fetched-segment"));
+        exchange.restart(faulty, Wrong.configuration("history.in.background=true\n"));
     }
 
     private void lockArchive()
