@@ -81,7 +81,7 @@ class RebuildGuardTest
         try (EventJournal journal = EventJournal.open(dir))
         {
             return new RebuildGuard(source, journal, (reason) -> fail(reason), (position) -> false, () -> nowNs)
-                .objection(() -> SinkPosition.after(events.get(99)), true);
+                .objection(SinkPosition.EMPTY, () -> SinkPosition.after(events.get(99)), true);
         }
     }
 }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Events that the verifier has read as one range, to compare stores with. */
-record VerifiedStream(StreamCheck stream, EventModel model)
+public record VerifiedStream(StreamCheck stream, EventModel model)
 {
-    static VerifiedStream of(final List<SettlementEvent> events)
+    public static VerifiedStream of(final List<SettlementEvent> events)
     {
         final VerifiedStream verified = new VerifiedStream(new StreamCheck("stream"), new EventModel());
         for (final SettlementEvent event : events)

@@ -12,6 +12,7 @@ import io.lockstep.deploy.parts.CqlSessions;
 import io.lockstep.deploy.parts.NodeStatusClient;
 import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SnapshotRequester;
+import io.lockstep.deploy.process.Await;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.tools.BlockingClient;
 import org.apache.kafka.clients.admin.Admin;
@@ -307,7 +308,7 @@ final class Causes
             exchange.awaitEvents(20_000);
         }
         mend();
-        new SnapshotRequester(exchange.instance()).take();
+        new SnapshotRequester(exchange.instance()).take(Await.TIMEOUT_MS);
         faulty = follower();
         exchange.kill(faulty);
         final Path dataDir = exchange.instance().data(faulty);
