@@ -59,7 +59,9 @@ final class RebuildGuard
     {
         try
         {
-            return unrecordedLoss(eventAfter(start).chainId(), furthest.call(), isWhole);
+            final SinkPosition proven = new SinkPosition(eventAfter(start).chainId(), start.checkpoint());
+
+            return unrecordedLoss(proven, furthest.call(), isWhole);
         }
         catch (final TailHaltedException ex)
         {
@@ -93,11 +95,11 @@ final class RebuildGuard
         }
     }
 
-    private String unrecordedLoss(final long chainId, final SinkPosition furthest, final boolean isWhole)
+    private String unrecordedLoss(final SinkPosition proven, final SinkPosition furthest, final boolean isWhole)
         throws Exception
     {
         final boolean isListed = isRecorded.test(furthest);
-        if (isListed && isWhole || !isLost(chainId, furthest))
+        if (isListed && isWhole || !isLost(proven, furthest))
         {
             return null;
         }
@@ -106,15 +108,18 @@ final class RebuildGuard
             REMEDY;
     }
 
-    private boolean isLost(final long chainId, final SinkPosition position) throws Exception
+    /** @param proven an event of the cluster, after which the nodes can replay. */
+    private boolean isLost(final SinkPosition proven, final SinkPosition position) throws Exception
     {
         if (0 == position.eventSeq())
         {
             return false;
         }
-        final Checkpoint near = recording.checkpointUpTo(position.eventSeq() - 1);
-        try (ArchiveEventReader all =
-            new ArchiveEventReader(recording, near.isStart() ? SinkPosition.EMPTY : new SinkPosition(chainId, near)))
+        final Checkpoint snapshot = recording.checkpointUpTo(position.eventSeq() - 1);
+        final boolean isNearer = snapshot.eventSeq() < proven.eventSeq() && proven.eventSeq() < position.eventSeq();
+        final Checkpoint near = isNearer ? proven.checkpoint() : snapshot;
+        try (ArchiveEventReader all = new ArchiveEventReader(
+            recording, near.isStart() ? SinkPosition.EMPTY : new SinkPosition(proven.chainId(), near)))
         {
             long heardNs = clock.nanoTime();
             long replayedSeq = 0;
