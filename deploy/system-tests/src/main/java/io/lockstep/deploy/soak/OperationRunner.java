@@ -82,8 +82,11 @@ final class OperationRunner
         // The restore loses these trades.
         trade();
         measure("restore", () -> recover("restore", newestBackup().toString()));
+        deleteOldData();
+        DirectoryTree.delete(backups);
         measure("new standby", () -> up("--standby"));
         measure("promotion", () -> recover("promote"));
+        deleteOldData();
         if (hasStores)
         {
             lockstep("verify", "--checkpoints=" + instance.dir().resolve(UpkeepRunner.CHECKPOINTS));
@@ -130,6 +133,14 @@ final class OperationRunner
         trade();
     }
 
+    /** As an operator does once the loss is settled. The old exchange would otherwise be on the disk ten times. */
+    private void deleteOldData()
+    {
+        instance.processNames().stream().filter((name) -> name.startsWith(Instance.NODE))
+            .flatMap((name) -> UncheckedIo.list(instance.data(name)).stream())
+            .filter((path) -> path.getFileName().toString().startsWith("before-")).forEach(DirectoryTree::delete);
+    }
+
     private Path newestBackup()
     {
         return UncheckedIo.list(backups).stream().filter(Files::isDirectory)
@@ -140,7 +151,8 @@ final class OperationRunner
     {
         final Usage usage = meter.measure(action);
         usages.put(operation, usage);
-        progress.say(operation + ": " + usage.durationMs() + " ms, " + (usage.readBytes() >> 20) + " MB read, and " +
+        progress.say(operation + ": " + usage.durationMs() + " ms, " + (usage.readBytes() >> 20) + " MB read, " +
+            (usage.peakBytes() >> 20) + " MB of memory, and " +
             (usage.backgroundBytes() >> 20) + " MB of history in the background");
     }
 
