@@ -15,8 +15,10 @@ import java.util.function.Supplier;
  */
 final class AgedFlow implements AutoCloseable
 {
-    private static final long SELLER = 900_001;
-    private static final long BUYER = SELLER + 1;
+    /** Sellers and buyers alternate from here. */
+    private static final long FIRST_ACCOUNT = 900_001;
+    /** The client has a window for each account, so one seller would make the moves wait for round trips. */
+    private static final int SELLERS = 20;
     private static final int RESTING_ORDERS = 1_000;
     /** Above every price at which the load client trades or rests. */
     private static final long RESTING_PRICE = 7_000_000;
@@ -34,16 +36,16 @@ final class AgedFlow implements AutoCloseable
     static void setUp(
         final Supplier<ExchangeClient.Context> contexts, final ExchangeAger.Genesis genesis, final int hours)
     {
-        try (SbeSetup setup = new SbeSetup(contexts.get(), SELLER, 2))
+        try (SbeSetup setup = new SbeSetup(contexts.get(), FIRST_ACCOUNT, 2 * SELLERS))
         {
             setup.beginAt(genesis.chainId(), genesis.featureLevel());
             setup.create();
-            setup.fund("aged", RESTING_ORDERS + hours);
+            setup.fund("aged", RESTING_ORDERS + (long)SELLERS * hours);
         }
         try (AgedFlow flow = new AgedFlow(contexts.get(), 0))
         {
             flow.client.applyAll("resting order", RESTING_ORDERS, (index) -> (exchange) ->
-                exchange.newOrder(order(Side.SELL, RESTING_PRICE, restingId(index))));
+                exchange.newOrder(order(Side.SELL, RESTING_PRICE, restingId(index)).accountId(sellerOf(index))));
         }
     }
 
@@ -58,13 +60,18 @@ final class AgedFlow implements AutoCloseable
         final long first = moveCount;
         moveCount += count;
         client.applyAll("move", count, (index) -> (exchange) -> exchange.moveOrder(
-            SELLER, LoadInstrument.INSTRUMENT_ID, 0, restingId((first + index) % RESTING_ORDERS),
+            sellerOf(first + index), LoadInstrument.INSTRUMENT_ID, 0, restingId((first + index) % RESTING_ORDERS),
             RESTING_PRICE + 1 + (first + index) / RESTING_ORDERS % 2));
     }
 
     long moveCount()
     {
         return moveCount;
+    }
+
+    private static long sellerOf(final long index)
+    {
+        return FIRST_ACCOUNT + 2 * (index % SELLERS);
     }
 
     private static String restingId(final long index)
@@ -74,7 +81,7 @@ final class AgedFlow implements AutoCloseable
 
     private static OrderRequest order(final Side side, final long price, final String clientOrderId)
     {
-        return new OrderRequest().accountId(Side.SELL == side ? SELLER : BUYER)
+        return new OrderRequest().accountId(Side.SELL == side ? FIRST_ACCOUNT : FIRST_ACCOUNT + 1)
             .instrumentId(LoadInstrument.INSTRUMENT_ID).side(side).price(price).quantity(LoadInstrument.QUANTITY)
             .clientOrderId(clientOrderId);
     }

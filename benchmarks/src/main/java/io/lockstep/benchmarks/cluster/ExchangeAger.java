@@ -40,8 +40,8 @@ public final class ExchangeAger
     private static final int HOURS_PER_DAY = 24;
     private static final int HOURS_PER_TERM = 14 * HOURS_PER_DAY;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
-    /** An upper bound of a move's event, so that an hour never overshoots its share. */
-    private static final int MOVE_BYTES = 512;
+    /** The frame of a move's event. */
+    private static final int MOVE_BYTES = 160;
     /** The events, the log, and two snapshots each of the service and the consensus module. */
     private static final int KEPT_RECORDINGS = 6;
     private static final int MAX_MOVES = 100_000;
