@@ -13,6 +13,8 @@ record AgeReport(Map<String, Usage> young, Map<String, Usage> old)
 {
     static final double MAX_RATIO = 1.3;
 
+    /** A copy takes whole segments, and a JVM may load classes late. Neither depends on the age. */
+    private static final long SLACK_BYTES = 64 << 20;
     private static final double MS_PER_S = 1e3;
     private static final double BYTES_PER_MB = 1 << 20;
 
@@ -29,7 +31,8 @@ record AgeReport(Map<String, Usage> young, Map<String, Usage> old)
     /** The operations that read too much more on the old exchange. */
     List<String> growing()
     {
-        return young.keySet().stream().filter((operation) -> ratio(operation, Usage::readBytes) > MAX_RATIO).toList();
+        return young.keySet().stream().filter((operation) -> ratio(operation, Usage::readBytes) > MAX_RATIO &&
+            old.get(operation).readBytes() - young.get(operation).readBytes() > SLACK_BYTES).toList();
     }
 
     private String cell(final String operation, final ToLongFunction<Usage> figure, final double unit)

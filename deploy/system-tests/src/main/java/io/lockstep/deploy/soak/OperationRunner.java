@@ -33,6 +33,7 @@ final class OperationRunner
     private final Instance instance;
     private final LocalExchange exchange;
     private final boolean hasStores;
+    private final boolean isShort;
     private final Path release;
     private final Progress progress;
     private final UsageMeter meter;
@@ -45,6 +46,7 @@ final class OperationRunner
         this.instance = instance;
         this.exchange = exchange;
         hasStores = options.hasStores();
+        isShort = options.isShort();
         release = options.release();
         this.progress = progress;
         commands = new CommandRunner(instance.log("operations"), TIMEOUT_MS);
@@ -73,23 +75,25 @@ final class OperationRunner
         measure("new gateway", () -> up("--gateways=2"));
         up("--gateways=1");
 
-        measureSecond("daily backup", "backup", backups.toString(), "--keep=2");
+        measureSecond("daily backup", this::backUp);
         if (hasStores)
         {
-            measureSecond(
-                "daily verify", "verify", "--checkpoints=" + instance.dir().resolve(UpkeepRunner.CHECKPOINTS));
+            measureSecond("daily verify", this::verify);
         }
         // The restore loses these trades.
         trade();
         measure("restore", () -> recover("restore", newestBackup().toString()));
         deleteOldData();
         DirectoryTree.delete(backups);
-        measure("new standby", () -> up("--standby"));
-        measure("promotion", () -> recover("promote"));
-        deleteOldData();
+        if (!isShort)
+        {
+            measure("new standby", () -> up("--standby"));
+            measure("promotion", () -> recover("promote"));
+            deleteOldData();
+        }
         if (hasStores)
         {
-            lockstep("verify", "--checkpoints=" + instance.dir().resolve(UpkeepRunner.CHECKPOINTS));
+            verify();
         }
         return usages;
     }
@@ -112,11 +116,30 @@ final class OperationRunner
             () -> "the stores lack event " + eventSeq + "; see " + instance.log(Instance.BRIDGE));
     }
 
-    private void measureSecond(final String operation, final String... command)
+    private void measureSecond(final String operation, final Runnable action)
     {
-        lockstep(command);
+        action.run();
         trade();
-        measure(operation, () -> lockstep(command));
+        measure(operation, action);
+    }
+
+    /** Release 0.7.0 takes only whole backups, each into a new folder. */
+    private void backUp()
+    {
+        if (null == release)
+        {
+            lockstep("backup", backups.toString(), "--keep=2");
+        }
+        else
+        {
+            UncheckedIo.run(() -> Files.createDirectories(backups));
+            lockstep("backup", backups.resolve(Long.toString(System.currentTimeMillis())).toString());
+        }
+    }
+
+    private void verify()
+    {
+        lockstep("verify", "--checkpoints=" + instance.dir().resolve(UpkeepRunner.CHECKPOINTS));
     }
 
     /** Returns when the stores have the trades. */

@@ -33,7 +33,8 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
     }
 
     /** The history with which the exchange begins. A new exchange has 0 days. The release may be null. */
-    public record AgeOptions(int days, int megabytesPerDay, boolean comparesOperations, boolean hasStores, Path release)
+    public record AgeOptions(
+        int days, int megabytesPerDay, boolean comparesOperations, boolean hasStores, boolean isShort, Path release)
     {
         /** The old exchange of a comparison has this many times the history of the young one. */
         public static final int FACTOR = 10;
@@ -84,6 +85,9 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
     @Option(names = "--no-stores", description = "With --operations: run without Cassandra, Kafka and the bridge.")
     private boolean hasNoStores;
 
+    @Option(names = "--short", description = "With --operations: leave out the standby and its promotion.")
+    private boolean isShort;
+
     @Option(names = "--release", paramLabel = "DIR",
         description = "With --operations: run them with this built checkout of release 0.7.0.")
     private Path release;
@@ -108,6 +112,7 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
         require(megabytesPerDay >= 0 && megabytesPerDay <= MAX_MEGABYTES_PER_DAY,
             "--mb-per-day: must be 0 to " + MAX_MEGABYTES_PER_DAY + ", not " + megabytesPerDay);
         require(comparesOperations || !hasNoStores, "--no-stores: needs --operations");
+        require(comparesOperations || !isShort, "--short: needs --operations");
         require(dayMinutes >= 0 && dayMinutes <= minutes,
             "--day-minutes: must be 0 to " + minutes + ", the value of --minutes, not " + dayMinutes);
         require(null == release || comparesOperations && null == defaults.release(),
@@ -115,7 +120,8 @@ public final class SoakCommand extends BaseCommand implements Callable<Integer>
         require(diskMegabytes >= 0, "--disk-mb: must be 0 or more, not " + diskMegabytes);
         require(!comparesOperations || 0 == dayMinutes + diskMegabytes,
             "--operations: cannot be used with --day-minutes or --disk-mb");
-        final AgeOptions age = new AgeOptions(ageDays, megabytesPerDay, comparesOperations, !hasNoStores, release);
+        final AgeOptions age =
+            new AgeOptions(ageDays, megabytesPerDay, comparesOperations, !hasNoStores, isShort, release);
         return SystemTestLoader.run("io.lockstep.deploy.soak.SoakRunner", spec,
             new SoakOptions(minutes, rate, profile, isSteady, report, defaults.release(), age,
                 new UpkeepOptions(dayMinutes, diskMegabytes)));
