@@ -392,7 +392,7 @@ alerts:
   meaning: Commands that would exceed the limit are rejected. All others are unaffected.
   action: >-
     See docs/reference/limits.md. Sessions and orders can be closed to free capacity. For transfers, run
-    "lockstep admin set-transfer-capacity". Usage of the other limits cannot be reduced.
+    "lockstep admin set-transfer-capacity". The units of an asset fall with its withdrawals. Usage of the other limits cannot be reduced.
 
 - name: LockstepFilesNearLimit
   severity: warning

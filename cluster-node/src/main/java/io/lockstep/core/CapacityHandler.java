@@ -89,6 +89,17 @@ public final class CapacityHandler
         return state.apiKeys.size();
     }
 
+    /** The highest total of any asset, in minor units. A deposit cannot raise it beyond {@link Long#MAX_VALUE}. */
+    public long largestAssetTotal()
+    {
+        long total = 0;
+        for (int assetId = 1; assetId < state.referenceData.assetIdLimit(); assetId++)
+        {
+            total = Math.max(total, state.ubs.netDeposits(assetId));
+        }
+        return total;
+    }
+
     private boolean isChange(final boolean isValid, final boolean isCurrent)
     {
         if (!core.beginChange())

@@ -86,7 +86,7 @@ final class NodeMetrics
         "Times that this node, as the leader, has closed the sessions of an SBE key that ignored its message limit.");
     private static final Metric SIZE = LIST.gauge(
         "lockstep_size", "Number of open orders, accounts, balances, transfers, withdrawals, API keys, assets, " +
-        "instruments or sessions.", "of");
+        "instruments, sessions, or minor units of the asset that has the most.", "of");
     private static final Metric SIZE_LIMIT =
         LIST.gauge("lockstep_size_limit", "Limit of lockstep_size. Commands that exceed it are rejected.", "of");
     private static final Metric EVENT_SEQ = LIST.gauge("lockstep_event_seq", "Sequence number of the last event.");
@@ -126,7 +126,7 @@ final class NodeMetrics
     private static final Pattern LOOPBACK = Pattern.compile("127\\.[0-9.]+|localhost|\\[?::1]?");
     private static final int BUSIEST_KEYS = 10;
     private static final long HASH_BITS = (1L << 52) - 1;
-    private static final Map<Stock, Integer> LIMITS = new EnumMap<>(Map.of(
+    private static final Map<Stock, Number> LIMITS = new EnumMap<>(Map.of(
         Stock.OPEN_ORDERS, ExchangeLimits.MAX_OPEN_ORDERS,
         Stock.ACCOUNTS, ExchangeLimits.MAX_ACCOUNTS,
         Stock.BALANCES, ExchangeLimits.MAX_BALANCES,
@@ -135,6 +135,7 @@ final class NodeMetrics
         Stock.API_KEYS, ExchangeLimits.MAX_API_KEYS,
         Stock.ASSETS, ExchangeLimits.MAX_ASSETS,
         Stock.INSTRUMENTS, ExchangeLimits.MAX_INSTRUMENTS,
+        Stock.UNITS_OF_ONE_ASSET, Long.MAX_VALUE,
         Stock.SESSIONS, NodeContexts.MAX_SESSIONS));
 
     static
@@ -291,7 +292,7 @@ final class NodeMetrics
         {
             final String name = stock.name().toLowerCase(Locale.ROOT);
             scrape.add(SIZE, counters.stock(stock), name);
-            scrape.add(SIZE_LIMIT, Stock.TRANSFERS == stock ? status.transferCapacity() : limit, name);
+            scrape.add(SIZE_LIMIT, Stock.TRANSFERS == stock ? status.transferCapacity() : limit.longValue(), name);
         });
     }
 

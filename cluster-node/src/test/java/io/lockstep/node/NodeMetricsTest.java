@@ -56,6 +56,8 @@ class NodeMetricsTest
             assertEquals(1, first.value("lockstep_refusals_total{code=\"UNKNOWN_ORDER\"}"));
             assertEquals(3, first.value("lockstep_size{of=\"accounts\"}"));
             assertEquals(1, first.value("lockstep_size{of=\"sessions\"}"));
+            assertEquals(1e8 * TestTrading.ONE, first.value("lockstep_size{of=\"units_of_one_asset\"}"));
+            assertEquals(Long.MAX_VALUE, first.value("lockstep_size_limit{of=\"units_of_one_asset\"}"));
             assertEquals(2, first.value("cluster_node_role"));
             assertEquals(1, first.value("lockstep_ready"));
             assertTrue(first.value("jvm_memory_used_bytes{area=\"heap\"}") > 0);

@@ -35,6 +35,8 @@ public final class ServiceCounters
         ASSETS,
         /** Instruments, the delisted ones included. */
         INSTRUMENTS,
+        /** The most minor units that the accounts hold of any one asset. */
+        UNITS_OF_ONE_ASSET,
         /** Open client sessions. */
         SESSIONS,
         /** Those among them that have no proof of sender. */
