@@ -161,11 +161,7 @@ public final class KafkaSink implements EventSink
     @Override
     public SinkPosition open() throws Exception
     {
-        if (null == lease)
-        {
-            lease = new WriterLease(new TopicPartition(configuration.kafkaTopic(KafkaTopics.WRITER), 0),
-                owner, InFlightMarker.open(configuration.journalDir()));
-        }
+        createLease();
         CloseHelper.quietClose(watcher);
         watcher = new TopicWatcher(configuration);
         new TopicProvisioner(watcher.admin(), configuration).ensure();
@@ -174,6 +170,19 @@ public final class KafkaSink implements EventSink
         sends = new AckTrackingProducer(new KafkaProducer<>(producerSettings(configuration)), status);
         legs = new BalanceRecordSender(balanceTopic, sends, configuration.kafkaEncodingThreads());
         return tryAcquireLease();
+    }
+
+    private void createLease() throws Exception
+    {
+        if (null == lease)
+        {
+            lease = new WriterLease(writerPartition(), owner, InFlightMarker.open(configuration.journalDir()));
+        }
+    }
+
+    private TopicPartition writerPartition()
+    {
+        return new TopicPartition(configuration.kafkaTopic(KafkaTopics.WRITER), 0);
     }
 
     /** @param topics space-separated names, or empty for all topics that are derived from events. */
@@ -188,6 +197,7 @@ public final class KafkaSink implements EventSink
     @Override
     public void undo(final Fork fork, final SettlementEvent next) throws Exception
     {
+        recentSeeds.cutBackTo(fork.shared());
         TopicSeed seed = TopicSeed.read(seedFile);
         if (null == seed || seed.start().eventSeq() > fork.sharedSeq())
         {
@@ -211,9 +221,20 @@ public final class KafkaSink implements EventSink
         return null == seed ? SinkPosition.EMPTY : seed.start();
     }
 
+    /** Only this bridge has the seed. So it takes the lease first, and keeps it until it is opened again. */
     @Override
     public void wipeToRecent() throws Exception
     {
+        createLease();
+        try (TopicTailReader reader = new TopicTailReader(configuration);
+            KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(producerSettings(configuration)))
+        {
+            final String holder = reader.exists(writerPartition()) ? lease.take(reader, producer) : null;
+            if (null != holder)
+            {
+                throw new UndoRejectedException(holder + " has the writer's lease; stop the other bridges first");
+            }
+        }
         beginAgain(recentSeeds.read());
     }
 
@@ -332,6 +353,10 @@ public final class KafkaSink implements EventSink
     private SinkPosition standBy() throws Exception
     {
         final long end = tails.endOffset(outputs);
+        if (end > 0)
+        {
+            Files.deleteIfExists(seedFile);
+        }
         final boolean isUnknown = null == tracker.positionAt(end) && tails.hasExpired(outputs, end);
         held = isUnknown ? SinkPosition.EMPTY : TopicResumeState.lastOutput(tails, tracker, outputs, end);
         if (!isUnknown)

@@ -70,6 +70,17 @@ final class RecentSeedKeeper
         }
     }
 
+    /** A seed of a lost history is of no use, and its higher event would keep a newer seed out. */
+    void cutBackTo(final SinkPosition fork)
+    {
+        final TopicSeed kept = read();
+        if (null != kept && kept.start().eventSeq() > fork.eventSeq())
+        {
+            replace(new TopicSeed(
+                fork, kept.references().stream().filter((event) -> event.eventSeq() <= fork.eventSeq()).toList()));
+        }
+    }
+
     void replace(final TopicSeed seed)
     {
         seed.write(file);

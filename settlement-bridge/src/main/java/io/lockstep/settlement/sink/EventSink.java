@@ -163,7 +163,11 @@ public interface EventSink extends AutoCloseable
         return SinkPosition.EMPTY;
     }
 
-    /** As {@link #wipe}, but the store then begins after {@link #recentPosition}. It is idempotent. */
+    /**
+     * As {@link #wipe}, but the store then begins after {@link #recentPosition}. It is idempotent.
+     *
+     * @throws UndoRejectedException if it must not, and has changed nothing.
+     */
     default void wipeToRecent() throws Exception
     {
         throw new UnsupportedOperationException(name() + " has no recent position");

@@ -87,7 +87,14 @@ final class StoreRebuilder
             throw reject(objection);
         }
         beginJournalAt(start, "beginning again after event " + start.eventSeq());
-        sink.wipeToRecent();
+        try
+        {
+            sink.wipeToRecent();
+        }
+        catch (final UndoRejectedException ex)
+        {
+            throw reject(ex.getMessage());
+        }
     }
 
     /** Drops the command. Left pending, it would wipe the store unasked once the cause is gone. */

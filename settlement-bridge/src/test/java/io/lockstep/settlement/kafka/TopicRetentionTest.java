@@ -11,6 +11,7 @@ import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkStatus;
+import io.lockstep.settlement.sink.UndoRejectedException;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.Check;
 import io.lockstep.settlement.verify.KafkaCheck;
@@ -133,11 +134,13 @@ class TopicRetentionTest
         {
             sink.open();
             sink.write(history.lost());
+            sink.check();
         }
         try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
         {
             sink.undo(history.fork(), history.next());
             sink.undo(history.fork(), history.next());
+            assertEquals(history.fork().shared(), sink.recentPosition());
             assertEquals(history.fork().shared(), sink.open());
         }
         int afterSeq = sharedSeq;
@@ -197,6 +200,12 @@ class TopicRetentionTest
         try (KafkaSink sink = new KafkaSink(configuration, new SinkStatus(), "test"))
         {
             assertEquals(recent, sink.recentPosition(), "the refill has left it alone");
+            try (KafkaSink standby = new KafkaSink(configuration, new SinkStatus(), "standby"))
+            {
+                standby.open();
+                assertThrows(UndoRejectedException.class, sink::wipeToRecent);
+                assertEquals(50, read(configuration, KafkaTopics.ENGINE_OUTPUTS).size());
+            }
             sink.wipeToRecent();
             assertEquals(recent, sink.open());
             sink.write(events.subList(399, events.size()));

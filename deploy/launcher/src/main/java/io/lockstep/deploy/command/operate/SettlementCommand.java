@@ -241,7 +241,7 @@ public final class SettlementCommand extends BaseCommand
             description = "engine.outputs, balance.events or reference.data. Default: all three")
         final List<String> topics,
         @Option(names = "--recent",
-            description = "Begin all three topics at an event of the last hour that they had, not at the first.")
+            description = "Begin all three topics at the event that this bridge saves each hour, not at the first.")
         final boolean isRecent,
         @Mixin final Confirmation confirmation)
     {
