@@ -340,7 +340,7 @@ public final class HostRestorer
                 others.awaitJournal(own.get(Role.BRIDGE),
                     Optional.ofNullable(folder).flatMap(RestoreManifest::read)
                     .map(RestoreManifest::lastCommonEventSeq).orElse(0L),
-                    own.containsKey(Role.NODE) || !oldData.isEmpty());
+                    own.get(Role.NODE), !oldData.isEmpty());
             }
         }
 

@@ -89,16 +89,18 @@ final class RestoreWaiter
      * If the old nodes still run, the journal takes all their events, so that the record lacks none.
      *
      * @param sharedSeq the backup's last event, or 0 if it is unknown.
-     * @param hasOldData whether the record can read an old node's data on this host.
+     * @param ownNode this host's node, whose old data the record reads; or null.
+     * @param hasOldData whether the operator has given the record another node's data.
      */
-    void awaitJournal(final ClusterProcess bridge, final long sharedSeq, final boolean hasOldData)
+    void awaitJournal(
+        final ClusterProcess bridge, final long sharedSeq, final ClusterProcess ownNode, final boolean hasOldData)
     {
         final long last = leaderPosition(NodeStatus::eventSeq);
         final LongSupplier journaled = () -> poll(bridge).bridge().stage(BridgeStatus.JOURNAL).eventSeq();
         final long firstSeq = journaled.getAsLong();
         if (firstSeq >= 0 && last >= 0 && RestoreProcedure.isFarBehind(firstSeq, sharedSeq))
         {
-            if (hasOldData)
+            if (hasOldData || null != ownNode && poll(ownNode).node().eventSeq() >= last)
             {
                 progress.say("the journal is far behind the backup, so the record reads the old node's data instead");
                 return;

@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -194,20 +195,33 @@ class HostRestorerTest
 
     /** The journal gains a million events with each poll. */
     @ParameterizedTest
-    @CsvSource({"4000000, true, false", "4000000, false, true", "1500000, true, true"})
-    void shouldPassOverAJournalThatIsFarBehindOnlyIfOldDataIsAtHand(
-        final long sharedSeq, final boolean hasOldData, final boolean isAwaited)
+    @CsvSource({"4000000, true, 0, false", "4000000, false, 9000000, false", "4000000, false, 8999999, true",
+        "1500000, true, 9000000, true"})
+    void shouldPassOverAJournalThatIsFarBehindOnlyIfOldDataHasAllEvents(
+        final long sharedSeq, final boolean hasOldData, final long ownNodeSeq, final boolean isAwaited)
     {
         final long lastSeq = 9_000_000;
         leader = Map.of("eventSeq", lastSeq);
         final AtomicLong journaled = new AtomicLong();
         final List<ClusterProcess> all = new InstalledHost(host.root()).processes();
         final ClusterProcess bridge = all.stream().filter((it) -> Role.BRIDGE == it.role()).findFirst().orElseThrow();
+        final ClusterProcess node = all.stream().filter((it) -> Role.NODE == it.role()).findFirst().orElseThrow();
+        final Function<ClusterProcess, SystemStatus.Entry> pages = (process) ->
+        {
+            final Map<String, Object> page = new HashMap<>(poll(process).page());
+            if (node == process)
+            {
+                page.put("eventSeq", ownNodeSeq);
+            }
+            if (bridge == process)
+            {
+                page.put("journal", Map.of("eventSeq", journaled.addAndGet(1_000_000)));
+            }
+            return new SystemStatus.Entry(process.name(), process.host(), 0, 0, "", page, true);
+        };
 
-        new RestoreWaiter(all, (asked) -> new SystemStatus(asked.stream().map((it) -> bridge != it ? poll(it) :
-            new SystemStatus.Entry(it.name(), it.host(), 0, 0, "",
-            Map.of("journal", Map.of("eventSeq", journaled.addAndGet(1_000_000))), true)).toList()),
-            new Progress(System.out)).awaitJournal(bridge, sharedSeq, hasOldData);
+        new RestoreWaiter(all, (asked) -> new SystemStatus(asked.stream().map(pages).toList()),
+            new Progress(System.out)).awaitJournal(bridge, sharedSeq, node, hasOldData);
 
         assertEquals(isAwaited, journaled.get() >= lastSeq);
     }
