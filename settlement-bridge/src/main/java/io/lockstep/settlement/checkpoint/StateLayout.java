@@ -1,13 +1,26 @@
 package io.lockstep.settlement.checkpoint;
 
+import io.lockstep.sbe.common.CloseReason;
+import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.OrderType;
+import io.lockstep.sbe.common.SelfTradePrevention;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
+import io.lockstep.settlement.cql.Table;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the classes of a saved state, so that a later build can tell whether it reads that state the same way. */
 final class StateLayout
 {
+    /** The models hold these as numbers: the cells of a row by position, and an order's enums by ordinal. */
+    private static final List<Class<?>> PACKED = List.of(Table.class, Side.class, OrderType.class, TimeInForce.class,
+        SelfTradePrevention.class, OrderStatus.class, CloseReason.class);
+
     private StateLayout()
     {
     }
@@ -15,7 +28,8 @@ final class StateLayout
     /** Returns one line for each class. */
     static String of(final Collection<Class<?>> types)
     {
-        return types.stream().map(StateLayout::describe).sorted().collect(Collectors.joining("\n"));
+        return Stream.concat(types.stream(), PACKED.stream()).map(StateLayout::describe).distinct().sorted()
+            .collect(Collectors.joining("\n"));
     }
 
     /** Returns the name of a class that this build lacks or lays out differently, or null if there is none. */
@@ -50,6 +64,10 @@ final class StateLayout
         {
             members = "[]";
         }
+        else if (Table.class == type)
+        {
+            members = Arrays.stream(Table.values()).map((table) -> table.name() + table.columns()).toList();
+        }
         else if (type.isEnum())
         {
             members = Arrays.stream(type.getEnumConstants()).map((constant) -> ((Enum<?>)constant).name()).toList();
@@ -63,7 +81,9 @@ final class StateLayout
         {
             members = StateFormat.fields(type).stream().map(StateLayout::describe).toList();
         }
-        return type.getName() + " " + members;
+        // A hash table is saved slot by slot, so it depends on the library's hash function too.
+        final boolean isOfAgrona = type.getName().startsWith("org.agrona.");
+        return type.getName() + " " + members + (isOfAgrona ? " " + type.getPackage().getImplementationVersion() : "");
     }
 
     private static String describe(final Field field)

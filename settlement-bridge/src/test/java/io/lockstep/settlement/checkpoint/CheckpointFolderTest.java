@@ -112,7 +112,7 @@ class CheckpointFolderTest
     /** Each edit keeps the length, and makes the file that another build would have written. */
     @ParameterizedTest
     @CsvSource({"long count, long count, 11", "long count, long total, 10", "long count, char count, 10",
-        "$Holder [, $Folder [, 10"})
+        "$Holder [, $Folder [, 10", "avail, value, 10", "PARTIALLY_FILLED, PARTIALLY_KILLED, 10"})
     void shouldLoadTheFileOfAnotherBuildUnlessASavedClassDiffers(
         final String ours, final String theirs, final long expectedSeq) throws IOException
     {
