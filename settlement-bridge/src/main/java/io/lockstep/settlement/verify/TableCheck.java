@@ -149,13 +149,20 @@ final class TableCheck
         {
             final String column = table.columns().get(i);
             final Object wanted = expected.cells()[i];
-            final boolean isOfFork = isRestored && ("event_seq".equals(column) || column.startsWith("updated_at"));
+            final boolean isOfFork = isRestored && isSetByUndo(column);
             if (!isOfFork && !Objects.equals(cells[i], wanted) && !(null == cells[i] ?
                 scope.mayLack(expected, column) : null == wanted && isReleasedNull(column, cells[i])))
             {
                 check.compare(() -> name(cells), column, cells[i], wanted);
             }
         }
+    }
+
+    /** An undo gives a client order id to the last order that closed with it, although a renamed one had it later. */
+    private boolean isSetByUndo(final String column)
+    {
+        return "event_seq".equals(column) || column.startsWith("updated_at") ||
+            Table.ORDERS_BY_CLIENT_ID == table && "order_id".equals(column);
     }
 
     /**
