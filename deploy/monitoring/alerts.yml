@@ -387,7 +387,7 @@ groups:
       severity: warning
     annotations:
       summary: The exchange is at {{ $value | humanizePercentage }} of its limit of {{ $labels.of }}.
-      description: Commands that would exceed the limit are rejected. All others are unaffected. See docs/reference/limits.md. Sessions and orders can be closed to free capacity. For transfers, run "lockstep admin set-transfer-capacity". Usage of the other limits cannot be reduced.
+      description: Commands that would exceed the limit are rejected. All others are unaffected. See docs/reference/limits.md. Sessions and orders can be closed to free capacity. For transfers, run "lockstep admin set-transfer-capacity". The units of an asset fall with its withdrawals. Usage of the other limits cannot be reduced.
       runbook: docs/reference/alerts.md#locksteplimitnear
   - alert: LockstepFilesNearLimit
     expr: process_open_fds / process_max_fds > 0.8
@@ -425,6 +425,15 @@ groups:
       summary: '{{ $labels.instance }} cannot keep the event archive up to date.'
       description: The store is full, slow, hung or not mounted, or a file in it is damaged. Trading continues. The node deletes no events that the archive lacks, so its disk fills. Read the node's log for the reason, and repair the store. Move a damaged file out of the folder; the node writes it again. Then run "lockstep archive check".
       runbook: docs/reference/alerts.md#lockstepeventarchivestalled
+  - alert: LockstepHistoryFetchStalled
+    expr: lockstep_history_missing_bytes > 0 and changes(lockstep_history_missing_bytes[10m]) == 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      summary: '{{ $labels.instance }} lacks older events, and fetches none.'
+      description: It was replaced, restored or seeded from a snapshot, and no source has its next segment. Trading continues. If every node lacks those events, no backup succeeds. Read its log for "retrying the fetch of older events". Start a node that has them, mount the event archive, or link a backup as the log says.
+      runbook: docs/reference/alerts.md#lockstephistoryfetchstalled
   - alert: LockstepClockOff
     expr: abs(lockstep_clock_offset_seconds) > 1
     for: 2m
