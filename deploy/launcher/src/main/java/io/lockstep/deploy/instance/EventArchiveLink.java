@@ -1,6 +1,7 @@
 package io.lockstep.deploy.instance;
 
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.util.UncheckedIo;
 
@@ -37,7 +38,7 @@ public record EventArchiveLink(Instance instance)
             {
                 Files.createFile(folder.resolve(EventArchive.MARKER));
             }
-            Files.writeString(instance.dir().resolve(FILE), folder.toString());
+            DurableFiles.write(instance.dir().resolve(FILE), folder.toString());
         }
         catch (final IOException ex)
         {

@@ -267,7 +267,7 @@ public final class Instance
 
     public void setGatewayCount(final int count)
     {
-        UncheckedIo.run(() -> Files.writeString(dir.resolve(GATEWAY_COUNT), count + "\n"));
+        DurableFiles.write(dir.resolve(GATEWAY_COUNT), count + "\n");
     }
 
     /** Whether the gateways serve FIX. */
