@@ -64,6 +64,7 @@ public final class LoadGenerator
     private final Progress progress;
     private final Path output;
     private final long highestRate;
+    private boolean hasFaults;
 
     /**
      * @param output file to which the load clients' standard error is appended.
@@ -155,7 +156,20 @@ public final class LoadGenerator
         progress.say(part.rate + " orders/s over " + part.transport + " for " + part.durationS + " s: p50 " +
             ms(figures, "ack_p50_us") + ", p99 " + ms(figures, "ack_p99_us") +
             (0 == code ? "" : "; void: " + figures.getProperty("void_reason", "see " + output)));
-        return 0 == code;
+        return 0 == code || hasFaults && isOnlyRejected(figures);
+    }
+
+    /** Lets a phase pass with rejects, which the gateway sends while it has no leader. */
+    LoadGenerator expectingFaults(final boolean isExpected)
+    {
+        hasFaults = isExpected;
+        return this;
+    }
+
+    static boolean isOnlyRejected(final Properties figures)
+    {
+        return figures.getProperty("void_reason", "").matches("\\d+ failed") &&
+            "0".equals(figures.getProperty("unknown")) && "0".equals(figures.getProperty("unanswered"));
     }
 
     private static String ms(final Properties figures, final String name)

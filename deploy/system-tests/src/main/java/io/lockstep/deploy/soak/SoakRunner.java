@@ -154,6 +154,7 @@ public final class SoakRunner implements IntSupplier
         }
         final int failed = new LoadGenerator(
             new ExchangeParts(sources, instance), progress, folder.resolve("load.log"), options.rate())
+            .expectingFaults(0 != options.upkeep().dayMinutes())
             .run(TimeUnit.MINUTES.toSeconds(options.minutes()), !options.isSteady());
         progress.say("phases with an unanswered order: " + failed);
         final int failedSteps = upkeep.finish();
