@@ -6,9 +6,7 @@ import io.lockstep.client.TailHaltedException;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.settlement.journal.EventJournal;
-import io.lockstep.settlement.sink.EventSink;
 import io.lockstep.settlement.sink.SinkCommands;
-import io.lockstep.settlement.sink.SinkHaltedException;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkRunner;
 import io.lockstep.settlement.sink.SinkStatus;
@@ -27,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,157 +59,6 @@ class SinkRunnerTest
     private volatile long damagedSeq;
     private EventJournal journal;
     private JournalingAgent tail;
-
-    /** A store in memory that can be away. */
-    private static final class MemorySink implements EventSink
-    {
-        private final String name;
-        private final SinkStatus status = new SinkStatus();
-        private final List<SettlementEvent> held = new CopyOnWriteArrayList<>();
-        private final List<String> skipped = new CopyOnWriteArrayList<>();
-        private volatile SinkPosition start = SinkPosition.EMPTY;
-        /** Rows beyond the position that the sink resumes from. */
-        private volatile SinkPosition furthest = SinkPosition.EMPTY;
-        private volatile SinkPosition recent = SinkPosition.EMPTY;
-        private volatile String otherWriter;
-        private volatile boolean away;
-        private volatile RuntimeException refusal;
-        private volatile long poison = -1;
-        private volatile long batchIntervalNs;
-        private volatile int lastBatchLength;
-        /** Appended events become durable, or are rejected, only with the next check or flush. */
-        private volatile boolean isPipelined;
-        private final List<SettlementEvent> inFlight = new ArrayList<>();
-        private Listener listener;
-
-        private MemorySink(final String name)
-        {
-            this.name = name;
-        }
-
-        @Override
-        public String name()
-        {
-            return name;
-        }
-
-        @Override
-        public SinkPosition open() throws IOException
-        {
-            failWhenAway();
-            return held.isEmpty() ? start : SinkPosition.after(held.get(held.size() - 1));
-        }
-
-        @Override
-        public SinkPosition furthest() throws IOException
-        {
-            return furthest.eventSeq() > eventSeq() ? furthest : open();
-        }
-
-        @Override
-        public String otherWriter()
-        {
-            return otherWriter;
-        }
-
-        @Override
-        public void write(final List<SettlementEvent> batch) throws IOException
-        {
-            failWhenAway();
-            if (batch.stream().anyMatch((event) -> poison == event.eventSeq()))
-            {
-                throw new SinkHaltedException("poison");
-            }
-            held.addAll(batch);
-            lastBatchLength = batch.size();
-        }
-
-        @Override
-        public void append(final List<SettlementEvent> batch, final Listener durability) throws IOException
-        {
-            listener = durability;
-            inFlight.addAll(batch);
-            if (!isPipelined)
-            {
-                flush();
-            }
-        }
-
-        @Override
-        public void flush() throws IOException
-        {
-            if (!inFlight.isEmpty())
-            {
-                write(inFlight);
-                listener.onDurable(inFlight.get(inFlight.size() - 1), inFlight.size());
-                inFlight.clear();
-            }
-        }
-
-        @Override
-        public long batchIntervalNs()
-        {
-            return batchIntervalNs;
-        }
-
-        @Override
-        public SinkPosition check() throws IOException
-        {
-            flush();
-            return open();
-        }
-
-        private void failWhenAway() throws IOException
-        {
-            if (null != refusal)
-            {
-                throw refusal;
-            }
-            if (away)
-            {
-                throw new IOException("store is away");
-            }
-        }
-
-        @Override
-        public void skip(final SettlementEvent event, final String reason)
-        {
-            held.add(event);
-            skipped.add(event.eventSeq() + " " + reason);
-        }
-
-        @Override
-        public void wipe(final String what)
-        {
-            held.clear();
-            start = SinkPosition.EMPTY;
-            furthest = SinkPosition.EMPTY;
-        }
-
-        @Override
-        public SinkPosition recentPosition()
-        {
-            return recent;
-        }
-
-        @Override
-        public void wipeToRecent()
-        {
-            wipe("");
-            start = recent;
-        }
-
-        @Override
-        public void close()
-        {
-            inFlight.clear();
-        }
-
-        private long eventSeq()
-        {
-            return held.isEmpty() ? start.eventSeq() : held.get(held.size() - 1).eventSeq();
-        }
-    }
 
     private EventSource.Tail openTail(final long chainId, final Checkpoint checkpoint, final EventHandler handler)
     {
