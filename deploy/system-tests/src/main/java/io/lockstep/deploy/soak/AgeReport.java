@@ -13,8 +13,8 @@ record AgeReport(Map<String, Usage> young, Map<String, Usage> old)
 {
     static final double MAX_RATIO = 1.3;
 
-    /** A copy takes whole segments, and a JVM may load classes late. Neither depends on the age. */
-    private static final long SLACK_BYTES = 64 << 20;
+    /** A copy begins at a segment of the log and at one of the events, however full those happen to be. */
+    private static final long SLACK_BYTES = 128 << 20;
     private static final double MS_PER_S = 1e3;
     private static final double BYTES_PER_MB = 1 << 20;
 

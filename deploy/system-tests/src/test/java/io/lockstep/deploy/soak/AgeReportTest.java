@@ -18,14 +18,15 @@ class AgeReportTest
     @Test
     void shouldJudgeOnlyTheBytes()
     {
-        final Usage young = new Usage(1_000, 300 * MB, 50 * MB, 0);
+        final Usage young = new Usage(1_000, 1_000 * MB, 50 * MB, 0);
         final AgeReport report = new AgeReport(
             Map.of("start", young, "backup", young, "election", new Usage(1_000, 10 * MB, 50 * MB, 0)),
-            Map.of("start", new Usage(9_000, 390 * MB, 500 * MB, 0), "backup", new Usage(1_000, 391 * MB, 50 * MB, 0),
-            "election", new Usage(1_000, 74 * MB, 50 * MB, 0)));
+            Map.of("start", new Usage(9_000, 1_300 * MB, 500 * MB, 0),
+            "backup", new Usage(1_000, 1_301 * MB, 50 * MB, 0),
+            "election", new Usage(1_000, 138 * MB, 50 * MB, 0)));
 
         assertEquals(List.of("backup"), report.growing());
-        assertTrue(report.table().contains("| start | 1; 9; 9.00 | 300; 390; 1.30 | 50; 500; 10.00 |"));
+        assertTrue(report.table().contains("| start | 1; 9; 9.00 | 1000; 1300; 1.30 | 50; 500; 10.00 |"));
     }
 
     @Test
