@@ -6,6 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -45,7 +46,8 @@ final class RecentSeedKeeper
     /** @param position an event that all topics have, and that is not their last one. */
     void renewIfDue(final SinkPosition position)
     {
-        if (0 == position.eventSeq() || System.nanoTime() - dueNs < 0)
+        // A tool that only borrows the sink has no journal directory.
+        if (0 == position.eventSeq() || System.nanoTime() - dueNs < 0 || !Files.isDirectory(configuration.journalDir()))
         {
             return;
         }
