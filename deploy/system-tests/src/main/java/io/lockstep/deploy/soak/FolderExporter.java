@@ -19,7 +19,7 @@ final class FolderExporter implements AutoCloseable
     private static final long KIB = 1024;
 
     private final Map<String, Path> bounded = new TreeMap<>();
-    /** These hold the history, whose retention is a day or more. */
+    /** These hold the history. Their retention is at least an hour, so they grow while a run is being judged. */
     private final Map<String, Path> growing = new TreeMap<>();
     private final StatusServer server;
 

@@ -103,6 +103,7 @@ public final class SoakRunner implements IntSupplier
         final int dayMinutes = options.upkeep().dayMinutes();
         write(instance.ownSettings(Instance.NODE),
             0 == dayMinutes ? NODE_SETTINGS : UpkeepRunner.nodeSettings(dayMinutes));
+        write(instance.ownSettings(Instance.BRIDGE), 0 == dayMinutes ? "" : UpkeepRunner.BRIDGE_SETTINGS);
         if (options.age().days() > 0)
         {
             AgedInstance.fill(sources, instance, options.age().days(), options.age());

@@ -18,6 +18,12 @@ final class UpkeepRunner extends StoppableLoop
     static final String BACKUPS = "backups";
     static final String CHECKPOINTS = "checkpoints";
 
+    /** An hour is the shortest retention that a topic takes. */
+    static final String BRIDGE_SETTINGS = """
+        kafka.retention.outputs.ms=3600000
+        kafka.retention.balances.ms=3600000
+        """;
+
     private static final int KEPT_DAYS = 3;
     private static final int DAYS_PER_FAULT = 3;
 
