@@ -10,6 +10,7 @@ import io.lockstep.settings.SettingsException;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.KeyRange;
 import io.lockstep.settlement.cql.RetentionValidator;
+import io.lockstep.settlement.cql.UndoBarrier;
 import io.lockstep.settlement.journal.EventJournal;
 import io.lockstep.settlement.kafka.CodecDirSelector;
 import io.lockstep.settlement.kafka.KafkaSink;
@@ -91,12 +92,13 @@ public final class SettlementBridge implements AutoCloseable
         runners.add(runner(
             new KafkaSink(configuration, statuses.get(0), identity.name(), FailPoints.fromProperty()),
             statuses.get(0), configuration));
+        final UndoBarrier barrier = new UndoBarrier(configuration);
         for (int number = 1; number <= configuration.cqlRanges(); number++)
         {
             final SinkStatus status = statuses.get(number);
             final KeyRange range = new KeyRange(number, configuration.cqlRanges());
             runners.add(runner(
-                new CqlSink(configuration, status, identity.name(), range, FailPoints.fromProperty()),
+                new CqlSink(configuration, status, identity.name(), range, FailPoints.fromProperty()).behind(barrier),
                 status, configuration));
         }
         operations = null == configuration.operationsKeyFile() ? null : new OperationsAgent(configuration, mark);

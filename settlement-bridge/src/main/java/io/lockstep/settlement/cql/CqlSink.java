@@ -74,6 +74,7 @@ public final class CqlSink implements EventSink
     private final KeyRange range;
     private final TradeRowBuilder trades;
     private final TradePriorityGate priority = new TradePriorityGate(System::nanoTime);
+    private UndoBarrier barrier;
     private EventFeed feed;
     private CqlSession session;
     private StatementRunner runner;
@@ -135,6 +136,7 @@ public final class CqlSink implements EventSink
         final Consumer<FailPoint> failPoints,
         final Function<CqlSession, NodeWatcher> watchers)
     {
+        barrier = new UndoBarrier(configuration);
         this.watchers = watchers;
         this.owner = owner;
         this.range = range;
@@ -144,6 +146,13 @@ public final class CqlSink implements EventSink
         this.status = status;
         this.fence = new CqlWriterLease(
             owner, range, configuration.isCqlRangeOwn(range.number()), System::nanoTime);
+    }
+
+    /** Gives the sink, before it opens, the barrier that all shards of its bridge share. */
+    public CqlSink behind(final UndoBarrier shared)
+    {
+        barrier = shared;
+        return this;
     }
 
     @Override
@@ -168,12 +177,13 @@ public final class CqlSink implements EventSink
     @Override
     public boolean isReopenRequested()
     {
-        return null != projections && projections.isFillRequested();
+        return null != projections && projections.isFillRequested() || barrier.isReopenDue(range);
     }
 
     @Override
     public SinkPosition open()
     {
+        barrier.onOpening(range);
         session = CqlSessions.open(configuration);
         status.product(new DdlRunner(session).inspect().product());
         LOG.info("sink {} is connected to {}", name(), status.product());
@@ -589,6 +599,7 @@ public final class CqlSink implements EventSink
     @Override
     public void undo(final Fork fork, final SettlementEvent next) throws Exception
     {
+        barrier.awaitClosed();
         try (CqlSession own = CqlSessions.open(configuration))
         {
             new CqlUndoer(own, configuration, status, watchers.apply(own), fork).run(feed, next);
@@ -763,5 +774,6 @@ public final class CqlSink implements EventSink
             }
             session = null;
         }
+        barrier.onClosed(range);
     }
 }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -30,15 +31,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Undoes a lost history in the CQL store. It completes the store up to the fork, has a {@link RowUndoer} change the
- * rows, waits for their fsync, and then moves all positions to the fork in one logged batch. Until then the positions
- * keep every writer out, and the undo can be repeated. Single-threaded.
+ * Undoes a lost history in all shards of the CQL store. It completes the store up to the fork, has a {@link RowUndoer}
+ * change the rows, waits for their fsync, and then moves the positions to the fork, in one logged batch for each shard.
+ * Until the last of them, the positions keep every writer out, and the undo can be repeated. Single-threaded.
  */
 final class CqlUndoer implements RowUndoer.Target
 {
@@ -55,6 +57,7 @@ final class CqlUndoer implements RowUndoer.Target
     private final StatementRunner runner;
     private final Map<Table, PreparedStatement> inserts = new EnumMap<>(Table.class);
     private final Map<Table, PreparedStatement> deletes = new EnumMap<>(Table.class);
+    private final Map<String, List<BatchableStatement<?>>> batches = new TreeMap<>();
     private long ageSeconds;
     private long rowCount;
 
@@ -77,10 +80,6 @@ final class CqlUndoer implements RowUndoer.Target
 
     void run(final EventFeed feed, final SettlementEvent next) throws Exception
     {
-        if (1 != configuration.cqlRanges())
-        {
-            throw new UndoRejectedException("the store has shards");
-        }
         final long furthestSeq = StoreProgress.furthest(session, keyspace).eventSeq();
         if (0 == furthestSeq || !CqlSchema.exists(session, configuration))
         {
@@ -89,16 +88,18 @@ final class CqlUndoer implements RowUndoer.Target
         final WriteTimestamps timestamps = CqlSchema.timestamps(session, keyspace);
         final ShardStore store = new ShardStore("cql", session, configuration, KeyRange.ALL,
             new RowStatementBinder(session, configuration).stampedBy(timestamps), nodes, feed);
-        final SinkPosition synced = store.progress().onDisk();
-        final List<Row> positions = coverageAtFork();
-        final List<BatchableStatement<?>> batch = new ArrayList<>();
-        planProgress(positions, batch, synced);
+        final List<StoreProgress> shards = KeyRange.shards(configuration.cqlRanges()).stream()
+            .map((shard) -> StoreProgress.read(session, keyspace, shard)).toList();
+        final SinkPosition synced = shards.stream().map(StoreProgress::onDisk)
+            .min(Comparator.comparingLong(SinkPosition::eventSeq)).orElseThrow();
+        final List<Row> positions = coverageAtFork(shards);
+        planProgress(positions, synced);
         if (select("event_seq", "skipped_events").stream()
             .anyMatch((row) -> row.getLong(0) > Math.min(synced.eventSeq(), fork.sharedSeq())))
         {
             throw new UndoRejectedException("an operator has skipped a recent event");
         }
-        complete(store, synced);
+        complete(store, synced, sumsWholeAfter(shards));
 
         final RowUndoer undoer = new RowUndoer(fork, store.newReader(), groups);
         final WriteTimestamps.Stamp stamp = undoer.plan(furthestSeq, next, timestamps);
@@ -107,8 +108,24 @@ final class CqlUndoer implements RowUndoer.Target
         undoer.apply(stamp, this);
         awaitFsync(store.syncDelayNs());
 
-        positions.forEach((row) -> batch.add(insert(row, stamp.undoMicros(row.table()))));
-        runner.run(List.of(BatchStatement.newInstance(DefaultBatchType.LOGGED, batch).setIdempotent(true)));
+        positions.forEach((row) -> batchOf((String)row.get("id")).add(insert(row, stamp.undoMicros(row.table()))));
+        for (final List<BatchableStatement<?>> batch : batches.values())
+        {
+            runner.run(List.of(BatchStatement.newInstance(DefaultBatchType.LOGGED, batch).setIdempotent(true)));
+        }
+    }
+
+    /** One batch for 64 shards would exceed the store's limit on its size. */
+    private List<BatchableStatement<?>> batchOf(final String rowId)
+    {
+        return batches.computeIfAbsent(KeyRange.suffixOf(rowId), (suffix) -> new ArrayList<>());
+    }
+
+    /** Returns the common row's id, and that of each shard's own row. */
+    private Stream<String> rowIdsOf(final String id)
+    {
+        return Stream.concat(
+            Stream.of(id), KeyRange.shards(configuration.cqlRanges()).stream().map((shard) -> shard.rowId(id)));
     }
 
     private List<com.datastax.oss.driver.api.core.cql.Row> select(final String columns, final String table)
@@ -117,17 +134,18 @@ final class CqlUndoer implements RowUndoer.Target
             SimpleStatement.newInstance("SELECT " + columns + " FROM " + keyspace + "." + table).setIdempotent(true));
     }
 
-    private List<Row> coverageAtFork()
+    private List<Row> coverageAtFork(final List<StoreProgress> shards)
     {
         final long sharedSeq = fork.sharedSeq();
         final Set<String> ids =
             groups.stream().flatMap((group) -> CoverageTracker.idsOf(group).stream()).collect(Collectors.toSet());
+        final Set<String> rowIds = ids.stream().flatMap(this::rowIdsOf).collect(Collectors.toSet());
         final List<Row> rows = new ArrayList<>();
         for (final var row : select("id, since_seq, since_at, event_seq", "history_progress"))
         {
             final String id = row.getString(0);
             final boolean isEmpty = row.getLong(1) > row.getLong(3);
-            final boolean isWritten = ids.remove(id);
+            final boolean isWritten = rowIds.contains(id);
             if (isWritten ? isEmpty || row.getLong(1) > sharedSeq : !isEmpty && row.getLong(3) > sharedSeq)
             {
                 throw new UndoRejectedException("the tables of " + id + " were switched on or off after the fork");
@@ -138,7 +156,9 @@ final class CqlUndoer implements RowUndoer.Target
                     id, isWritten ? row.getLong(1) : sharedSeq + 1, row.getInstant(2), sharedSeq));
             }
         }
-        if (!ids.stream().allMatch(CoverageTracker::isImplied))
+        ids.removeIf((id) ->
+            CoverageTracker.isImplied(id) || shards.stream().noneMatch((shard) -> shard.coverage(id).isEmpty()));
+        if (!ids.isEmpty())
         {
             throw new UndoRejectedException("the store has never had the tables of " + ids);
         }
@@ -147,10 +167,10 @@ final class CqlUndoer implements RowUndoer.Target
     }
 
     /** A group without rows of its own resumes from "synced", and so does "main" without the nodes' fingerprint. */
-    private void planProgress(
-        final List<Row> positions, final List<BatchableStatement<?>> deletions, final SinkPosition synced)
+    private void planProgress(final List<Row> positions, final SinkPosition synced)
     {
-        final Set<String> ids = new HashSet<>(List.of(CqlSink.MAIN, CqlSink.SYNCED));
+        final Set<String> ids = Stream.of(CqlSink.MAIN, CqlSink.SYNCED).flatMap(this::rowIdsOf)
+            .collect(Collectors.toCollection(HashSet::new));
         if (groups.contains(TableGroup.COMPACT))
         {
             ids.add(CompactLayout.PROGRESS_ID);
@@ -171,7 +191,7 @@ final class CqlUndoer implements RowUndoer.Target
             }
             else if (WriteTimestamps.isWallClock(row.getLong(2)))
             {
-                deletions.add(deletion(RowKey.of(Table.SETTLEMENT_PROGRESS, id), row.getLong(2)));
+                batchOf(id).add(deletion(RowKey.of(Table.SETTLEMENT_PROGRESS, id), row.getLong(2)));
             }
             else if (row.getLong(1) > fork.sharedSeq())
             {
@@ -182,13 +202,20 @@ final class CqlUndoer implements RowUndoer.Target
             (id) -> positions.add(RowMapper.progress(id, fork.shared(), StoreProgress.REWRITING, Instant.now())));
     }
 
-    /** Some tables may have been behind the fork when others were beyond it. */
-    private void complete(final ShardStore store, final SinkPosition synced) throws Exception
+    /** Returns the time after which the aggregates of every shard are complete. */
+    private Instant sumsWholeAfter(final List<StoreProgress> shards)
     {
-        final StoreProgress progress = store.progress();
-        final CoverageTracker sums = new CoverageTracker(CoverageTracker.SUMS, KeyRange.ALL);
-        sums.open(progress, Math.min(synced.eventSeq(), fork.sharedSeq()));
-        final Instant wholeAfter = Objects.requireNonNullElse(sums.wholeAfter(), Instant.MAX);
+        return shards.stream().map((shard) ->
+        {
+            final CoverageTracker sums = new CoverageTracker(CoverageTracker.SUMS, KeyRange.ALL);
+            sums.open(shard, Math.min(shard.onDisk().eventSeq(), fork.sharedSeq()));
+            return Objects.requireNonNullElse(sums.wholeAfter(), Instant.MAX);
+        }).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** Some tables or shards may have been behind the fork when others were beyond it. */
+    private void complete(final ShardStore store, final SinkPosition synced, final Instant wholeAfter) throws Exception
+    {
         final Set<TableGroup> plain = EnumSet.copyOf(groups);
         plain.remove(TableGroup.COMPACT);
         final RowMapper mapper = new RowMapper(System::currentTimeMillis, store.newReader(), KeyRange.ALL, plain, 0);

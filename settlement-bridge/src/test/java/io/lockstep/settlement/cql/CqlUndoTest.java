@@ -87,10 +87,16 @@ class CqlUndoTest
 
     private SettlementConfiguration configuration(final String layout)
     {
+        return configuration(layout, 1);
+    }
+
+    private SettlementConfiguration configuration(final String layout, final int shards)
+    {
         keyspace = "undo_" + ++keyspaceCount;
         return TestConfiguration.with("cql.contact", store.contact(), "cql.layout", layout, "cql.keyspace", keyspace,
             "cql.sync.ms", "0", "cql.balances.interval.ms", "0", "cql.statistics.interval.ms", "0",
-            "cql.fill.current.first", "true", "batch.max.events", "20", "journal.dir", directory.toString());
+            "cql.fill.current.first", "true", "batch.max.events", "20", "journal.dir", directory.toString(),
+            "cql.ranges", Integer.toString(shards));
     }
 
     private static void write(final CqlSink sink, final List<SettlementEvent> events, final int afterSeq)
@@ -132,6 +138,32 @@ class CqlUndoTest
             final String message = assertThrows(SinkHaltedException.class, sink::open).getMessage();
             assertTrue(message.contains("schema_version has lost its rows"), message);
         }
+    }
+
+    @Test
+    void shouldUndoShardsThatEndedBeforeAndAfterTheFork() throws Exception
+    {
+        final ForkedHistory history = ForkedHistory.random(6, 900, 500);
+        final SettlementConfiguration configuration = configuration("wide", 3);
+        final List<Integer> ends = List.of(history.sharedSeq() + 40, history.sharedSeq() - 300, history.lost().size());
+        for (final KeyRange shard : KeyRange.shards(3))
+        {
+            write(sink(configuration, shard), history.lost().subList(0, ends.get(shard.number() - 1)), 0);
+        }
+
+        for (int run = 0; run < 2; run++)
+        {
+            final CqlSink first = sink(configuration, new KeyRange(1, 3));
+            first.rereadFrom(new EventFeed(journal, new ListedEvents(history.kept()), (reason) -> fail(reason)));
+            first.undo(history.fork(), history.next());
+        }
+
+        // The first shard comes last, because it writes the common position.
+        for (int number = 3; number >= 1; number--)
+        {
+            write(sink(configuration, new KeyRange(number, 3)), history.kept(), history.sharedSeq());
+        }
+        assertVerified(configuration, history.kept());
     }
 
     @Test
@@ -227,6 +259,13 @@ class CqlUndoTest
     private static CqlSink sink(final SettlementConfiguration configuration)
     {
         return new CqlSink(configuration, new SinkStatus(), "test");
+    }
+
+    private static CqlSink sink(final SettlementConfiguration configuration, final KeyRange shard)
+    {
+        return new CqlSink(configuration, new SinkStatus(), "test", shard, (point) ->
+        {
+        });
     }
 
     private CqlSink sink(final SettlementConfiguration configuration, final EventSource nodes)
