@@ -44,6 +44,7 @@ public final class ExchangeAger
     private static final int MOVE_BYTES = 160;
     /** The events, the log, and two snapshots each of the service and the consensus module. */
     private static final int KEPT_RECORDINGS = 6;
+    private static final long SEGMENT_BYTES = 64 << 20;
     private static final int MAX_MOVES = 100_000;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -64,10 +65,16 @@ public final class ExchangeAger
     {
         this.folder = folder;
         hours = days * HOURS_PER_DAY;
-        bytesPerHour = bytesPerDay / HOURS_PER_DAY;
+        bytesPerHour = inMidSegment(days * bytesPerDay) / hours;
         configuration = NodeConfiguration.read(folder.configure(0, Map.of("data.dir", dataDir.toString(),
             "profile", "fast", "snapshot.mode", "pause", "scrub.mb.per.second", "0", "datagram.bytes", "8192",
             "events.archive.dir", archive.dir().toString(), "events.archive.compress", "" + archive.isCompressed())));
+    }
+
+    /** Several operations copy the last segment of events, so exchanges are comparable only if it is equally full. */
+    static long inMidSegment(final long bytes)
+    {
+        return bytes < SEGMENT_BYTES / 2 ? bytes : bytes - bytes % SEGMENT_BYTES + SEGMENT_BYTES / 2;
     }
 
     /**
