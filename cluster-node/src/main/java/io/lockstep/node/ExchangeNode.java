@@ -132,6 +132,7 @@ public final class ExchangeNode implements AutoCloseable
         clock = new MajorityClock(configuration.members().size(), clockSettings, status.counters()::tickTimeNs);
         this.configuration = configuration;
         this.wakeupGroup = wakeupGroup;
+        status.issuedPrincipals().limits(configuration.sessionLimits());
         final Principals principals = Principals.read(configuration.principalsFile()).with(status.issuedPrincipals());
         configuration.tuning().cpuPins().requireUsable();
         storage = null == verified ? new NodeStorage(configuration) : verified;

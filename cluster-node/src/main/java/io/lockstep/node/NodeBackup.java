@@ -161,7 +161,7 @@ public final class NodeBackup implements Callable<Integer>
             node.members().size(), members, folder, node.aeronDirectoryName() + "-backup", node.profile(),
             node.idleMode(), node.groupCommit(), node.udp(), node.httpHost(), 0, node.principalsFile(),
             NodeConfiguration.Upkeep.NONE, NodeConfiguration.Tuning.NONE, node.peers(),
-            node.diskReservePercent());
+            node.diskReservePercent(), node.sessionLimits());
     }
 
     static int findPorts(final String host)

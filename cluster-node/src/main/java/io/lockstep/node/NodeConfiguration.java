@@ -4,6 +4,7 @@ import io.aeron.CommonContext;
 import io.lockstep.net.UdpSettings;
 import io.lockstep.node.storage.EventPurger;
 import io.lockstep.restore.CreationMarker;
+import io.lockstep.service.status.SessionLimits;
 import io.lockstep.settings.ChangedDefault;
 import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Endpoint;
@@ -54,7 +55,8 @@ public record NodeConfiguration(
     Upkeep upkeep,
     Tuning tuning,
     Peers peers,
-    int diskReservePercent)
+    int diskReservePercent,
+    SessionLimits sessionLimits)
 {
     /** All configuration keys of a node. */
     static final Settings KEYS = new Settings();
@@ -131,6 +133,13 @@ public record NodeConfiguration(
     private static final Setting<Long> DISK_RESERVE = KEYS.add(ChangedDefault.DISK_RESERVE, Rule.number(0, 50, "%"),
         "share of the disk that is kept for cancels, money and staff commands, 0 for none; new orders are rejected " +
         "while no majority of the nodes has more free; set the same on all nodes");
+    private static final Setting<Long> MAX_SESSIONS = KEYS.add("sessions.max", Rule.number(10, 1_000, "sessions"),
+        "" + SessionLimits.DEFAULT.total(), "SBE sessions of all principals; each takes up to 6 MiB of shared memory");
+    private static final Setting<Long> RESERVED_SESSIONS = KEYS.add("sessions.reserved",
+        Rule.number(5, 1_000, "sessions"), "" + SessionLimits.DEFAULT.reserved(),
+        "part of sessions.max that SBE keys cannot take, for gateways, bridges, feeds and staff");
+    private static final Setting<Long> SESSIONS_PER_KEY = KEYS.add("sessions.per.key",
+        Rule.number(2, 1_000, "sessions"), "" + SessionLimits.DEFAULT.perKey(), "sessions of one SBE key");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
         "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
         "have elected a leader");
@@ -345,7 +354,20 @@ public record NodeConfiguration(
             Peers.of(
                 requiredPeers(values, members.size() - 1, null == httpPort || basePort + HTTP_OFFSET == httpPort),
                 values),
-            values.getInt(DISK_RESERVE));
+            values.getInt(DISK_RESERVE),
+            sessionLimits(values));
+    }
+
+    private static SessionLimits sessionLimits(final SettingValues values)
+    {
+        final SessionLimits limits = new SessionLimits(
+            values.getInt(MAX_SESSIONS), values.getInt(RESERVED_SESSIONS), values.getInt(SESSIONS_PER_KEY));
+        if (limits.reserved() > limits.total())
+        {
+            throw values.error(RESERVED_SESSIONS,
+                "must be at most " + limits.total() + ", the value of sessions.max, not " + limits.reserved());
+        }
+        return limits;
     }
 
     private static int requiredPeers(final SettingValues values, final int others, final boolean isFound)

@@ -71,7 +71,6 @@ final class NodeContexts implements StorageContext
     private static final int IPC_TERM_LENGTH = 4 * 1024 * 1024;
     private static final int PUBLICATION_TERM_LENGTH = LogBufferAllocator.SESSION_TERM_LENGTH;
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
-    static final int MAX_SESSIONS = 100;
     /**
      * The shared memory budgeted for each archive replay. A replay uses 48 MiB (three terms of 16 MiB), so a quarter
      * of the shared memory remains for live streams and sessions.
@@ -288,7 +287,7 @@ final class NodeContexts implements StorageContext
             .epochClock(SlewedClock.INSTANCE)
             .clusterClock(new SlewedClusterClock())
             .timerServiceSupplier(wakeups::newTimerService)
-            .maxConcurrentSessions(MAX_SESSIONS)
+            .maxConcurrentSessions(configuration.sessionLimits().total())
             .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
             .leaderHeartbeatTimeoutNs(leaderTimeoutNs)
             .leaderHeartbeatIntervalNs(configuration.peers().heartbeatIntervalNs())

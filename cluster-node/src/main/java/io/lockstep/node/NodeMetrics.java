@@ -26,6 +26,7 @@ import io.lockstep.service.status.ProofFailure;
 import io.lockstep.service.status.ServiceCounters;
 import io.lockstep.service.status.ServiceCounters.Stock;
 import io.lockstep.service.status.ServiceStatus;
+import io.lockstep.service.status.SessionLimits;
 import io.lockstep.settings.ChangedDefault;
 
 import java.nio.file.Path;
@@ -136,7 +137,7 @@ final class NodeMetrics
         Stock.ASSETS, ExchangeLimits.MAX_ASSETS,
         Stock.INSTRUMENTS, ExchangeLimits.MAX_INSTRUMENTS,
         Stock.UNITS_OF_ONE_ASSET, Long.MAX_VALUE,
-        Stock.SESSIONS, NodeContexts.MAX_SESSIONS));
+        Stock.SESSIONS, SessionLimits.DEFAULT.total()));
 
     static
     {
@@ -292,7 +293,12 @@ final class NodeMetrics
         {
             final String name = stock.name().toLowerCase(Locale.ROOT);
             scrape.add(SIZE, counters.stock(stock), name);
-            scrape.add(SIZE_LIMIT, Stock.TRANSFERS == stock ? status.transferCapacity() : limit.longValue(), name);
+            scrape.add(SIZE_LIMIT, switch (stock)
+            {
+                case TRANSFERS -> status.transferCapacity();
+                case SESSIONS -> status.issuedPrincipals().limits().total();
+                default -> limit.longValue();
+            }, name);
         });
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.service;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.batch.BatchFormat;
+import io.lockstep.service.status.SessionLimits;
 import io.lockstep.service.verdict.CommandBars;
 import io.lockstep.service.verdict.MessageBudgets;
 import io.lockstep.service.verdict.VerdictStore;
@@ -74,9 +75,8 @@ class DocumentedLimitsTest
         assertRow(LIMITS, "remembered transfers", MAX_TRANSFERS, NANOSECONDS.toDays(TRANSFER_MEMORY_NS));
         assertRow(LIMITS, "[messages of one SBE key]", MessageLimit.MIN, MessageLimit.MAX);
         assertRow(LIMITS, "SBE keys with", MessageBudgets.MAX_OWN_LIMITS);
-        assertRow(LIMITS, "SBE sessions", constant("node.NodeContexts", "MAX_SESSIONS"));
-        assertRow(LIMITS, "sessions of", constant("service.status.IssuedPrincipals", "MAX_SESSIONS_OF_ONE"),
-            constant("service.status.IssuedPrincipals", "MAX_SESSIONS_OF_ALL"));
+        assertRow(LIMITS, "SBE sessions", SessionLimits.DEFAULT.total());
+        assertRow(LIMITS, "sessions of", SessionLimits.DEFAULT.perKey(), SessionLimits.DEFAULT.ofAllKeys());
     }
 
     @Test

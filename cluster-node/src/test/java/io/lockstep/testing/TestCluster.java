@@ -187,7 +187,7 @@ public final class TestCluster implements AutoCloseable
             read.nodeId(), read.members(), read.dataDir(), read.aeronDirectoryName(), read.profile(),
             read.idleMode(), read.groupCommit(), read.udp(), read.httpHost(), read.httpPort(),
             read.principalsFile(), upkeep, read.tuning(), read.peers(),
-            read.diskReservePercent());
+            read.diskReservePercent(), read.sessionLimits());
     }
 
     /**

@@ -15,15 +15,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class IssuedPrincipals
 {
     private static final int SBE_PERMISSION = 1 << 5;
-    private static final int MAX_SESSIONS_OF_ONE = 8;
-    /** The cluster's other sessions are left to the principals of the file, such as the gateways. */
-    private static final int MAX_SESSIONS_OF_ALL = 80;
 
     /** By the digest of the API key, in hex. */
     private final Map<String, Grant> grants = new ConcurrentSkipListMap<>();
     private final Map<Long, String> filePrincipalIdsBySession = new ConcurrentSkipListMap<>();
     private final KeyActivities activities = new KeyActivities();
     private volatile List<String> sessionPrincipalIds = List.of();
+    private volatile SessionLimits limits = SessionLimits.DEFAULT;
     private volatile boolean areLocked;
 
     public record Grant(long accountId, long issuedTimeNs)
@@ -72,13 +70,26 @@ public final class IssuedPrincipals
         return grants.get(keyDigest);
     }
 
+    public SessionLimits limits()
+    {
+        return limits;
+    }
+
+    public void limits(final SessionLimits value)
+    {
+        limits = value;
+    }
+
     /** Returns the limit that one more session would exceed, or null. */
     public String exceededLimit(final String principalId)
     {
         final List<String> open = sessionPrincipalIds;
-        return open.size() >= MAX_SESSIONS_OF_ALL ? "all SBE keys together have " + MAX_SESSIONS_OF_ALL + " sessions" :
-            Collections.frequency(open, principalId) >= MAX_SESSIONS_OF_ONE ?
-                "it has " + MAX_SESSIONS_OF_ONE + " sessions" : null;
+        if (open.size() >= limits.ofAllKeys())
+        {
+            return "all SBE keys together have " + limits.ofAllKeys() + " sessions";
+        }
+        return Collections.frequency(open, principalId) >= limits.perKey() ?
+            "it has " + limits.perKey() + " sessions" : null;
     }
 
     /** One element for each open session of an issued principal. */
