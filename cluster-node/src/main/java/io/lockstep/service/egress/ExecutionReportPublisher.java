@@ -25,6 +25,7 @@ import io.lockstep.core.types.Side;
 import io.lockstep.core.types.SiteChange;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.BalanceLeg;
+import io.lockstep.sbe.ReplacementTrailer;
 import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
@@ -51,6 +52,7 @@ import io.lockstep.service.verdict.Verdict;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.List;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -95,14 +97,14 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     private long commandOrderId;
     private long lastCommandOrderId;
     private long keptBackOrderId;
+    /** The order that has just closed, if the next accepted order replaces it. */
+    private long replacedOrderId;
     private long clusterTimeNs;
     private int commandCount;
     private int takerFillCount;
     private boolean isSending;
     private boolean isEncoding;
     private boolean isKeptBack;
-    /** Whether the next accepted order replaces the one that has just closed. */
-    private boolean isReplacing;
     private boolean isKeptBackTakerFill;
 
     public ExecutionReportPublisher(
@@ -120,7 +122,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     /** Off-heap, because C1 checks the array type on each copy from the heap. */
     private static UnsafeBuffer newReport()
     {
-        final UnsafeBuffer report = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH));
+        final UnsafeBuffer report = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH + ReplacementTrailer.LENGTH));
         new ExecutionReportEncoder().wrapAndApplyHeader(report, 0, new MessageHeaderEncoder()).duplicate(Bool.FALSE);
         return report;
     }
@@ -210,7 +212,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     {
         if (isSending)
         {
-            egress.send(session, encoded, REPORT_LENGTH);
+            egress.send(session, encoded,
+                MessageHeaderEncoder.ENCODED_LENGTH + encoded.getShort(0, ByteOrder.LITTLE_ENDIAN));
         }
     }
 
@@ -250,15 +253,19 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     {
         // Only the first accepted order is the one that the command placed. Later ones are pending orders that its
         // trades have activated.
-        final boolean isReplacement = isReplacing;
-        isReplacing = false;
-        if (isReplacement || (NO_ORDER == commandOrderId && isNewOrder(command.templateId)))
+        if (NO_ORDER != replacedOrderId)
+        {
+            onReplacement(order, replacedOrderId, accountSeq, order.status());
+            replacedOrderId = NO_ORDER;
+            return;
+        }
+        if (NO_ORDER == commandOrderId && isNewOrder(command.templateId))
         {
             commandOrderId = order.orderId();
         }
         if (isEncoding)
         {
-            encode(order, accountSeq, isReplacement ? ExecType.REPLACED : ExecType.NEW, order.status());
+            encode(order, accountSeq, ExecType.NEW, order.status());
             route(order);
         }
     }
@@ -273,7 +280,7 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         final long releasedAmount,
         final BalanceLeg after)
     {
-        isReplacing = CloseReason.REPLACED == reason;
+        replacedOrderId = CloseReason.REPLACED == reason ? order.orderId() : NO_ORDER;
         if (CancelOrderListDecoder.TEMPLATE_ID == command.templateId || CloseReason.REDUCED_TO_FILLED == reason ||
             (CancelOrderDecoder.TEMPLATE_ID == command.templateId && NO_ORDER == commandOrderId))
         {
@@ -322,10 +329,19 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     public void onOrderReplaced(
         final Order order, final Order replaced, final long accountSeq, final int holdAsset, final BalanceLeg after)
     {
+        onReplacement(order, replaced.orderId(), accountSeq, OrderStatus.NEW);
+    }
+
+    private void onReplacement(
+        final Order order, final long closedOrderId, final long accountSeq, final OrderStatus status)
+    {
         commandOrderId = order.orderId();
         if (isEncoding)
         {
-            encode(order, accountSeq, ExecType.REPLACED, OrderStatus.NEW);
+            encode(order, accountSeq, ExecType.REPLACED, status);
+            buffer.putShort(
+                0, (short)(ExecutionReportEncoder.BLOCK_LENGTH + ReplacementTrailer.LENGTH), ByteOrder.LITTLE_ENDIAN);
+            ReplacementTrailer.write(buffer, REPORT_LENGTH, closedOrderId);
             route(order);
         }
     }
@@ -397,6 +413,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     {
         final Instrument instrument = order.instrument();
         final long body = body();
+        // The buffer's last report may have had a trailer.
+        buffer.putShort(0, (short)ExecutionReportEncoder.BLOCK_LENGTH, ByteOrder.LITTLE_ENDIAN);
         putLong(body + ExecutionReportEncoder.correlationIdEncodingOffset(), NULL_VALUE);
         putLong(body + ExecutionReportEncoder.eventSeqEncodingOffset(), eventPublisher.eventSeq());
         putLong(body + ExecutionReportEncoder.accountSeqEncodingOffset(), accountSeq);

@@ -8,6 +8,7 @@ import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.CloseReasons;
+import io.lockstep.sbe.ReplacementTrailer;
 import io.lockstep.sbe.client.BalanceReportEncoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
 import io.lockstep.sbe.client.PublicIdReportEncoder;
@@ -71,7 +72,13 @@ final class ReplayEncoder
                 .feeAssetId(fill.feeAssetId())
                 .isMaker(fill.isMaker() ? Bool.TRUE : Bool.FALSE);
         }
-        return bytes(report.limit());
+        if (NULL == stored.replacedOrderId())
+        {
+            return bytes(report.limit());
+        }
+        header.blockLength(ExecutionReportEncoder.BLOCK_LENGTH + ReplacementTrailer.LENGTH);
+        ReplacementTrailer.write(buffer, report.limit(), stored.replacedOrderId());
+        return bytes(report.limit() + ReplacementTrailer.LENGTH);
     }
 
     private static ExecType execTypeOf(final StoredReport stored)

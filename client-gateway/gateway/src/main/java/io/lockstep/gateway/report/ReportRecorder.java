@@ -44,6 +44,7 @@ public final class ReportRecorder implements EventRecorder
     private int numberedCount;
     private int recordedCount;
     private String replacedClientOrderId = "";
+    private long replacedOrderId;
     private int quoteFillOffset = NO_FILL;
 
     private ReportRecorder(final ReportStore store)
@@ -117,6 +118,7 @@ public final class ReportRecorder implements EventRecorder
         {
             // One report covers both orders, unless the old one has an event of its own.
             replacedClientOrderId = order.clientOrderId();
+            replacedOrderId = order.orderId();
         }
         else if (isRecording)
         {
@@ -145,8 +147,9 @@ public final class ReportRecorder implements EventRecorder
     private void record(final long accountSeq, final OrderInfo order, final OrderChange change, final AccountTrade fill)
     {
         payload.clear();
-        new StoredReport(accountSeq, model.eventSeq(), (OrderView)order, change, fill, replacedClientOrderId)
-            .write(payload);
+        final boolean isReplacement = OrderChange.ACCEPTED == change && !replacedClientOrderId.isEmpty();
+        new StoredReport(accountSeq, model.eventSeq(), (OrderView)order, change, fill, replacedClientOrderId,
+            isReplacement ? replacedOrderId : OrderInfo.NONE).write(payload);
         reports.value(order.accountId());
         reports.value(accountSeq);
         reports.value(model.eventSeq());

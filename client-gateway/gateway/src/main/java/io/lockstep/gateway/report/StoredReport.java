@@ -4,6 +4,7 @@ import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.file.OrderCodec;
 import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.projection.OrderChange;
+import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,6 +18,7 @@ import java.util.List;
  * @param change null for a fill, but COMPLETED for a fill after which the rest of a quote quantity buys nothing.
  * @param fill null unless the event is a trade.
  * @param replacedClientOrderId empty unless the order is accepted as the replacement of this one.
+ * @param replacedOrderId of that order; {@link OrderInfo#NONE} otherwise, and if release 0.7.0 has stored the report.
  */
 public record StoredReport(
     long accountSeq,
@@ -24,7 +26,8 @@ public record StoredReport(
     OrderView order,
     OrderChange change,
     AccountTrade fill,
-    String replacedClientOrderId)
+    String replacedClientOrderId,
+    long replacedOrderId)
 {
     /** The journal stores the index, so add at the end. */
     private static final List<OrderChange> CHANGES = Arrays.asList(
@@ -44,6 +47,10 @@ public record StoredReport(
             fill.image(image);
         }
         image.text(replacedClientOrderId);
+        if (OrderInfo.NONE != replacedOrderId)
+        {
+            image.value(replacedOrderId);
+        }
     }
 
     /** Changes a fill that was written at this offset. */
@@ -60,6 +67,7 @@ public record StoredReport(
         return new StoredReport(accountSeq, eventSeq,
             OrderCodec.image(image, OrderCodec.BLANK).withRequestIds(image.text(""), image.text(""))
                 .cancelledByStaff(image.isSince(11) && image.value(false)),
-            change, image.value(false) ? AccountTrade.NONE.image(image) : null, image.text(""));
+            change, image.value(false) ? AccountTrade.NONE.image(image) : null, image.text(""),
+            image.hasMore() ? image.value(0L) : OrderInfo.NONE);
     }
 }

@@ -28,7 +28,10 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/** Over the oracle's streams, each replayed report has the bytes of the one that the service sent. */
+/**
+ * Over the oracle's streams, each replayed report has the bytes of the one that the service sent. After each command,
+ * the reports alone give the open orders of a snapshot.
+ */
 class ReplayOracleTest
 {
     private static final long FIRST_SEED = Long.getLong("lockstep.seed", 1);
@@ -69,6 +72,7 @@ class ReplayOracleTest
         final Supplier<List<DirectBuffer>> watched = exchange.watchReports();
         final Map<Long, List<DirectBuffer>> sent = new HashMap<>();
         final ReadModel model = new ReadModel();
+        final Map<Long, OpenOrderTracker> trackers = new HashMap<>();
         model.listen(recorder);
         recorder.follow(model, 0, 0);
         for (final Command command : commands)
@@ -81,6 +85,12 @@ class ReplayOracleTest
                 model.apply(new UnsafeBuffer(event), 0);
                 recorder.onEvent(new UnsafeBuffer(event), 0, model.eventSeq(), 0);
             }
+            watched.get().stream().map(ReplayOracleTest::decode).forEach((report) ->
+                trackers.computeIfAbsent(report.accountId(), (id) -> new OpenOrderTracker()).onReport(report));
+            trackers.forEach((accountId, tracker) -> assertEquals(
+                OpenOrderTracker.ordersIn(model, accountId), tracker.orders(), () -> "seed " + seed + ": " + command));
+            assertEquals(exchange.core().openOrderCount(),
+                trackers.values().stream().mapToLong((tracker) -> tracker.orders().size()).sum());
         }
         return sent;
     }

@@ -64,7 +64,8 @@ class ReportJournalTest
         final ModelSerializer image = ModelSerializer.empty();
         final OrderTerms terms = new OrderTerms(orderId, OWN, 1, "id", 1, 1, 0, 0, 0, 0, Side.BUY, OrderType.LIMIT,
             TimeInForce.GTC, SelfTradePrevention.NONE, 0, 0);
-        new StoredReport(0, 0, new OrderView(terms, OrderCodec.BLANK.progress()), OrderChange.ACCEPTED, null, "")
+        new StoredReport(0, 0, new OrderView(terms, OrderCodec.BLANK.progress()), OrderChange.ACCEPTED, null, "",
+            Long.MIN_VALUE)
             .write(image);
         return Arrays.copyOf(image.array(), image.length());
     }
