@@ -15,6 +15,7 @@ import io.lockstep.service.egress.Egress;
 import io.lockstep.service.egress.ExecutionReportPublisher;
 import io.lockstep.service.egress.ProofOfferPublisher;
 import io.lockstep.service.egress.ResultPublisher;
+import io.lockstep.service.egress.SessionReportPublisher;
 import io.lockstep.service.egress.TermReportPublisher;
 import io.lockstep.service.events.EventEncoder;
 import io.lockstep.service.events.EventFanOut;
@@ -47,6 +48,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -72,6 +74,8 @@ public final class ExchangeClusteredService implements DeferringService
     private final ExecutionReportPublisher reports;
     private final ProofOfferPublisher proofOffers;
     private final TermReportPublisher termReports;
+    private final SessionReportPublisher sessionReports;
+    private final LongConsumer onRevoked;
     private final SessionCloseNotifier closeNotifier = new SessionCloseNotifier();
     private final RecordedEventChannel.Source recordings;
     private RecordedEventChannel recording;
@@ -120,6 +124,8 @@ public final class ExchangeClusteredService implements DeferringService
         reports = new ExecutionReportPublisher(command, sessions, events, egress);
         core = new ExchangeStateMachine(
             between.apply(new EventFanOut(new EventEncoder(command, events, status), reports)));
+        sessionReports = new SessionReportPublisher(sessions, egress, core);
+        onRevoked = sessionReports::onRevoked;
         lookahead = new LogPrefetcher(core.prefetcher());
         ingress = new IngressAdapter(
             command, core, events, reports, new ResultPublisher(command, events, egress), verdicts);
@@ -169,6 +175,7 @@ public final class ExchangeClusteredService implements DeferringService
             sessions.open(session);
             final ConnectedSession opened = sessions.get(session.id());
             revoker.onOpen(opened);
+            sessionReports.onOpen(opened);
             messageLimits.onOpen(opened);
             status.suspectSessions().onOpen(opened.id(), opened.principal().keyName(), opened.principal().sessionKey());
             status.onCommand(cluster.logPosition());
@@ -242,7 +249,7 @@ public final class ExchangeClusteredService implements DeferringService
             ingress.onTimer(cluster.logPosition(), timestamp);
             armTick(timestamp);
             count(timestamp);
-            revoker.onTick(cluster);
+            revoker.onTick(cluster, onRevoked);
             messageLimits.onTick(timestamp);
             proofOffers.onTick(core.featureLevel());
             status.tickMarks().onEntry(cluster.logPosition(), events.chainHash());
@@ -274,6 +281,7 @@ public final class ExchangeClusteredService implements DeferringService
             final long previousTermId = events.leadershipTermId();
             events.onNewLeadershipTerm(leadershipTermId);
             termReports.onNewTerm(leadershipTermId, previousTermId, events.eventSeq(), events.chainHash());
+            sessionReports.onNewTerm();
             status.onTermStart(mark());
             closeNotifier.onNewTerm(timestamp);
             armTick(timestamp);

@@ -55,6 +55,8 @@ class AccessTableTest
         REPORT_QUERY            tgG    tgG     tgG       tgG
         ORDER_QUERY             tgG    tgG     tgG       tgG
         BALANCE_QUERY           tgcGO  tgcGO   tgcGO     tgcGO
+        INSTRUMENT_QUERY        txgcaGO txgcaGO txgcaGO  txgcaGO
+        ASSET_QUERY             txgcaGO txgcaGO txgcaGO  txgcaGO
         CREATE_ACCOUNT          caGO   caGO    aO        aO
         DEPOSIT                 cGO    cGO     cO        cO
         WITHDRAW                cGO    -       -         O

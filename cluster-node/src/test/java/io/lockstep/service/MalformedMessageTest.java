@@ -4,6 +4,7 @@ import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.sbe.client.AccountSeqReportDecoder;
+import io.lockstep.sbe.client.AssetReportDecoder;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandBatchDecoder;
@@ -11,6 +12,8 @@ import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
+import io.lockstep.sbe.client.InstrumentReportDecoder;
+import io.lockstep.sbe.client.LogonReportDecoder;
 import io.lockstep.sbe.client.MessageLimitReportDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
@@ -20,6 +23,7 @@ import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplayEndDecoder;
 import io.lockstep.sbe.client.ReplayEntryDecoder;
 import io.lockstep.sbe.client.ReplyBatchDecoder;
+import io.lockstep.sbe.client.RevocationReportDecoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
 import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.client.StandbyAckRequestDecoder;
@@ -207,7 +211,8 @@ class MalformedMessageTest
         // Only nodes and gateways send these.
         templateIds.removeAll(Set.of(AccountSeqReportDecoder.TEMPLATE_ID, ForwardedReportQueryDecoder.TEMPLATE_ID,
             ReplayEntryDecoder.TEMPLATE_ID, ReplayEndDecoder.TEMPLATE_ID, PublicIdReportDecoder.TEMPLATE_ID,
-            MessageLimitReportDecoder.TEMPLATE_ID));
+            MessageLimitReportDecoder.TEMPLATE_ID, LogonReportDecoder.TEMPLATE_ID, RevocationReportDecoder.TEMPLATE_ID,
+            InstrumentReportDecoder.TEMPLATE_ID, AssetReportDecoder.TEMPLATE_ID));
         // BatchIngressTest has these.
         templateIds.removeAll(Set.of(CommandBatchDecoder.TEMPLATE_ID, ReplyBatchDecoder.TEMPLATE_ID));
         assertEquals(templateIds, MESSAGES.keySet());

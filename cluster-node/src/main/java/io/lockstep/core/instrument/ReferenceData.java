@@ -44,6 +44,25 @@ public final class ReferenceData
         return instrumentId > 0 && instrumentId < instruments.length ? instruments[instrumentId] : null;
     }
 
+    /** Returns the instrument with this symbol, or else one that differs only in underscores, or null. */
+    public Instrument instrument(final Code16 symbol)
+    {
+        Instrument similar = null;
+        for (int instrumentId = 1; instrumentId < instrumentIdLimit() && symbol.isValid(); instrumentId++)
+        {
+            final Instrument candidate = instrument(instrumentId);
+            if (null != candidate && symbol.equals(candidate.definition().symbol()))
+            {
+                return candidate;
+            }
+            if (null != candidate && symbol.equalsIgnoringUnderscores(candidate.definition().symbol()))
+            {
+                similar = candidate;
+            }
+        }
+        return similar;
+    }
+
     /** Returns an instrument that must exist, without a range check. */
     public Instrument knownInstrument(final int instrumentId)
     {

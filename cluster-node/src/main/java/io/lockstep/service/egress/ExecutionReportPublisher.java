@@ -133,6 +133,11 @@ public final class ExecutionReportPublisher implements ExchangeEvents
         return new ReportQueryRouter(command, sessions, egress);
     }
 
+    public ReferenceQueryHandler newReferenceQueries(final ExchangeStateMachine core)
+    {
+        return new ReferenceQueryHandler(command, egress, core);
+    }
+
     public PayoutFence newPayoutFence(final ExchangeStateMachine core)
     {
         return new PayoutFence(command, sessions, egress, core);

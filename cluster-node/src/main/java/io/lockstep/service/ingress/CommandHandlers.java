@@ -13,6 +13,8 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.ReplaceOrderDecoder;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.sbe.client.ReportQueryDecoder;
+import io.lockstep.service.egress.ExecutionReportPublisher;
+import io.lockstep.service.egress.ReferenceQueryHandler;
 import io.lockstep.service.egress.ReportQueryRouter;
 import io.lockstep.service.egress.ResultPublisher;
 import io.lockstep.service.events.EventPublisher;
@@ -38,6 +40,7 @@ final class CommandHandlers
     final SettingIngress settings;
     final BarHandler bars;
     final MessageLimiter limiter;
+    final ReferenceQueryHandler referenceQueries;
     private final ReportQueryRouter reportQueries;
     /** By the ordinal of their kind. A decoder has state, so two services in one process must not share it. */
     private final MessageDecoderFlyweight[] messages =
@@ -56,7 +59,7 @@ final class CommandHandlers
         final MessageLimiter limiter,
         final OrderIngress orders,
         final QuoteIngress quotes,
-        final ReportQueryRouter reportQueries)
+        final ExecutionReportPublisher reports)
     {
         this.decoder = decoder;
         this.core = core;
@@ -68,7 +71,8 @@ final class CommandHandlers
         this.limiter = limiter;
         this.orders = orders;
         this.quotes = quotes;
-        this.reportQueries = reportQueries;
+        this.reportQueries = reports.newQueryRouter();
+        this.referenceQueries = reports.newReferenceQueries(core);
         this.accounts = new AccountIngress(command, core, events, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
         this.settings = new SettingIngress(core, attribution);
@@ -131,6 +135,15 @@ final class CommandHandlers
         if (RejectCode.NONE != code)
         {
             replies.reject(code, query.accountId(), core.nowNs());
+        }
+    }
+
+    /** @param code NONE if the query has been answered. */
+    void endQuery(final RejectCode code)
+    {
+        if (RejectCode.NONE != code)
+        {
+            replies.reject(code, Quantities.NULL_VALUE, core.nowNs());
         }
     }
 }

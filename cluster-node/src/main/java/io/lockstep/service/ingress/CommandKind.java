@@ -9,6 +9,8 @@ import io.lockstep.sbe.TransferCapacity;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
+import io.lockstep.sbe.client.AssetQueryDecoder;
+import io.lockstep.sbe.client.AssetQueryEncoder;
 import io.lockstep.sbe.client.AttributedCommandDecoder;
 import io.lockstep.sbe.client.BalanceQueryDecoder;
 import io.lockstep.sbe.client.BeginEpochDecoder;
@@ -39,6 +41,8 @@ import io.lockstep.sbe.client.GenesisDecoder;
 import io.lockstep.sbe.client.HaltTradingDecoder;
 import io.lockstep.sbe.client.HoldWithdrawalDecoder;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
+import io.lockstep.sbe.client.InstrumentQueryDecoder;
+import io.lockstep.sbe.client.InstrumentQueryEncoder;
 import io.lockstep.sbe.client.ListedOrderDecoder;
 import io.lockstep.sbe.client.MassCancelDecoder;
 import io.lockstep.sbe.client.MoveOrderDecoder;
@@ -268,6 +272,12 @@ public enum CommandKind
         .account(ReportQueryDecoder.accountIdEncodingOffset()).deduplicated(NONE)
         .decoded(CommandHandlers::queryReports)
         .sample((script) -> script.begin(new ReportQueryEncoder()).accountId(MAKER))),
+    INSTRUMENT_QUERY(command(InstrumentQueryDecoder::new, TRADER, GATEWAY, CASHIER, ADMIN).level(9).deduplicated(NONE)
+        .decoded((in, message) -> in.endQuery(in.referenceQueries.answer(message)))
+        .sample((script) -> script.begin(new InstrumentQueryEncoder()).instrumentId(1))),
+    ASSET_QUERY(command(AssetQueryDecoder::new, TRADER, GATEWAY, CASHIER, ADMIN).level(9).deduplicated(NONE)
+        .decoded((in, message) -> in.endQuery(in.referenceQueries.answer(message)))
+        .sample((script) -> script.begin(new AssetQueryEncoder()).assetId(1))),
     GENESIS(administration(GenesisDecoder::new)
         .deduplicated(NONE)
         .answered((core, message) -> core.genesis(message.chainId()))),
@@ -474,6 +484,7 @@ public enum CommandKind
     public boolean isAllowed(final Principal principal, final long accountId)
     {
         return principal.hasAny(roleBits & ~TRADER.bit) ||
-            ((roleBits & TRADER.bit) != 0 && principal.tradesFor(accountId));
+            ((roleBits & TRADER.bit) != 0 &&
+            (principal.tradesFor(accountId) || NO_ACCOUNT == accountIdOffset && principal.has(TRADER)));
     }
 }

@@ -72,7 +72,7 @@ public final class IngressAdapter
         this.limiter = new MessageLimiter(command, core, events, replies, deduplicator, verdicts.budgets);
         this.handlers = new CommandHandlers(command, decoder, core, events, replies, attribution, deduplicator,
             new BarHandler(command, core, events, replies, bars), limiter,
-            new OrderIngress(decoder, messages, core, events, replies), quotes, reports.newQueryRouter());
+            new OrderIngress(decoder, messages, core, events, replies), quotes, reports);
     }
 
     /** Sets who learns of the messages that fail their proof. */

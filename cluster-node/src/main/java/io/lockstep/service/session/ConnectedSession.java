@@ -19,6 +19,7 @@ public final class ConnectedSession
     /** Null until the session sends a batch. */
     private Packing packing;
     private BatchWriter replies;
+    private long[] logonPositions = {};
     private boolean wasProofOffered;
     private boolean hasSentToThisLeader;
 
@@ -89,6 +90,20 @@ public final class ConnectedSession
     public void packing(final Packing packing)
     {
         this.packing = packing;
+    }
+
+    /**
+     * Pairs of an account id and its accountSeq at logon. A snapshot forgets them, so replicated state must not depend
+     * on them.
+     */
+    public long[] logonPositions()
+    {
+        return logonPositions;
+    }
+
+    public void logonPositions(final long[] positions)
+    {
+        logonPositions = positions;
     }
 
     /** The replies of the current log entry that have gathered for this session; null if there are none. */

@@ -153,7 +153,7 @@ public final class Principal
             id, isGranted ? Role.TRADER.bit : 0, accountRanges, wasOfferedProof, sessionKey, secretId, issuedTimeNs);
     }
 
-    private boolean hasAtMost(final long accounts)
+    public boolean hasAtMost(final long accounts)
     {
         long left = accounts;
         for (int i = 0; i < accountRanges.length && left >= 0; i += 2)

@@ -7,6 +7,7 @@ import org.agrona.collections.LongHashSet;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
 public final class SessionRevoker
 {
     private final LongHashSet revokedSessionIds = new LongHashSet();
+    private final LongHashSet surplusSessionIds = new LongHashSet();
     private final List<ConnectedSession> issuedSessions = new ArrayList<>();
     private final Predicate<Principal> isAdmitted;
     private final IssuedPrincipals issued;
@@ -42,7 +44,7 @@ public final class SessionRevoker
             checkGrant(session);
             if (null != issued.exceededLimit(session.principal().id()))
             {
-                revokedSessionIds.add(session.id());
+                surplusSessionIds.add(session.id());
             }
             issuedSessions.add(session);
             publishSessions();
@@ -75,6 +77,7 @@ public final class SessionRevoker
     public void onClose(final long clusterSessionId)
     {
         revokedSessionIds.remove(clusterSessionId);
+        surplusSessionIds.remove(clusterSessionId);
         issued.onClose(clusterSessionId);
         if (issuedSessions.removeIf((session) -> clusterSessionId == session.id()))
         {
@@ -87,12 +90,18 @@ public final class SessionRevoker
         issued.sessionPrincipalIds(issuedSessions.stream().map((session) -> session.principal().id()).toList());
     }
 
-    /** Aeron ignores a repeated request. */
-    public void onTick(final Cluster cluster)
+    /**
+     * Aeron ignores a repeated request.
+     *
+     * @param beforeRevocation takes the id of each session whose key has ended.
+     */
+    public void onTick(final Cluster cluster, final LongConsumer beforeRevocation)
     {
-        if (!revokedSessionIds.isEmpty() && Cluster.Role.LEADER == cluster.role())
+        if (!(revokedSessionIds.isEmpty() && surplusSessionIds.isEmpty()) && Cluster.Role.LEADER == cluster.role())
         {
+            revokedSessionIds.forEachLong(beforeRevocation);
             revokedSessionIds.forEachLong(cluster::closeClientSession);
+            surplusSessionIds.forEachLong(cluster::closeClientSession);
         }
     }
 }

@@ -35,9 +35,12 @@ class SessionRevokerTest
         LongStream.rangeClosed(2, 9).forEach((id) -> assertTrue(open(id, 5).tradesFor(7)));
 
         final Set<Object> closed = new HashSet<>();
+        final Set<Long> told = new HashSet<>();
         revoker.onTick(stub(Cluster.class,
-            (proxy, method, args) -> "role".equals(method.getName()) ? Cluster.Role.LEADER : closed.add(args[0])));
+            (proxy, method, args) -> "role".equals(method.getName()) ? Cluster.Role.LEADER : closed.add(args[0])),
+            told::add);
         assertEquals(Set.of(1L, 9L), closed);
+        assertEquals(Set.of(1L), told, "the key of a surplus session is still valid");
     }
 
     private Principal open(final long sessionId, final long issuedTimeNs)
