@@ -91,6 +91,7 @@ final class AckSender extends StoppableLoop
             try (ExchangeClient client = ExchangeClient.connect(new ExchangeClient.Context()
                 .ingressEndpoints(configuration.clusterIngress())
                 .egressChannel("aeron:udp?endpoint=" + configuration.clusterEgressHost() + ":0|term-length=1m")
+                .errorHandler((error) -> LOG.debug("cluster session: {}", error.toString()))
                 .aeronDirectoryName(configuration.aeronDir())
                 .keyFile(configuration.clusterKeyFile())
                 .connectTimeoutNs(CONNECT_TIMEOUT_NS)

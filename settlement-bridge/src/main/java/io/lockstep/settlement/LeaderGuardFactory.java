@@ -25,6 +25,7 @@ final class LeaderGuardFactory
         final EventTail.Context archives = new EventTail.Context()
             .archives(configuration.clusterArchives())
             .responseHost(configuration.clusterEgressHost())
+            .errorHandler((error) -> LOG.debug("cluster connection: {}", error.toString()))
             .keyFile(configuration.clusterKeyFile());
         return new LeaderGuard(mark, archives, (refusal) ->
         {

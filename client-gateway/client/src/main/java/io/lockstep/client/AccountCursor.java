@@ -12,7 +12,9 @@ final class AccountCursor
     long accountSeq;
     /** Reports up to here may have been given up, so a late one is no duplicate. */
     long skippedSeq;
-    /** Whether the caller has named the account, and so wants snapshots and expects a gateway. */
+    /** Up to here, only the {@link GapRepairer} knows whether a report was delivered. */
+    long repairableSeq;
+    /** Whether the caller has named the account, and so expects a gateway. */
     boolean isFollowed;
     boolean needsSnapshot;
     /** Whether the leader has yet to name the account's last report. */

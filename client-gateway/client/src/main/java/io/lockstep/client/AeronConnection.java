@@ -9,9 +9,8 @@ import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
-import org.agrona.IoUtil;
 
-import java.io.File;
+import java.nio.file.Path;
 
 /**
  * Provides the Aeron client: a shared one, its own on an external media driver, or its own on an embedded driver. It
@@ -34,7 +33,7 @@ final class AeronConnection implements AutoCloseable
     private final String clientName;
     private final ErrorHandler errorHandler;
     private MediaDriver mediaDriver;
-    private Thread folderRemoval;
+    private DriverFolder folder;
     private Aeron aeron;
     private WakeupGroup wakeups = new WakeupGroup();
     /** Null until the caller first idles in the current group. */
@@ -137,7 +136,7 @@ final class AeronConnection implements AutoCloseable
         {
             mediaDriver = MediaDriver.launch(MediaDrivers.context(null, new WakeupGroup(), errorHandler));
             directoryName = mediaDriver.aeronDirectoryName();
-            removeAtExit(new File(directoryName));
+            folder = new DriverFolder(Path.of(directoryName));
         }
 
         try
@@ -157,45 +156,11 @@ final class AeronConnection implements AutoCloseable
         }
     }
 
-    /**
-     * Deletes the driver's directory in a shutdown hook. The directory takes tens of megabytes of shared memory, and a
-     * process ended by a signal does not close its client. Existing mappings stay valid, so threads that are still
-     * sending are unaffected.
-     */
-    private void removeAtExit(final File folder)
-    {
-        folderRemoval = new Thread(() -> IoUtil.delete(folder, true), "lockstep-folder-removal");
-        try
-        {
-            Runtime.getRuntime().addShutdownHook(folderRemoval);
-        }
-        catch (final IllegalStateException ex)
-        {
-            folderRemoval = null; // The JVM is already shutting down.
-        }
-    }
-
-    private void forgetRemoval()
-    {
-        try
-        {
-            if (null != folderRemoval)
-            {
-                Runtime.getRuntime().removeShutdownHook(folderRemoval);
-            }
-        }
-        catch (final IllegalStateException ex)
-        {
-            // The JVM is shutting down, so the hook deletes the directory.
-        }
-        folderRemoval = null;
-    }
-
     public void close()
     {
         wakeups.startPolling();
-        CloseHelper.quietCloseAll(aeron, mediaDriver);
-        forgetRemoval();
+        CloseHelper.quietCloseAll(aeron, mediaDriver, folder);
+        folder = null;
         aeron = null;
         mediaDriver = null;
     }

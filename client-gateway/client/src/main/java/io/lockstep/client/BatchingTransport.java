@@ -222,6 +222,11 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
     }
 
     /** The gathered commands are resent in their order. A new session may reach a restored cluster of a lower level. */
+    public void onSessionEnded(final SessionEndReason reason)
+    {
+        receiver.onSessionEnded(reason);
+    }
+
     private void startAnew()
     {
         dropBatch();

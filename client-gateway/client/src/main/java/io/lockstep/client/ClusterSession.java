@@ -4,9 +4,12 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
+import io.aeron.cluster.codecs.CloseReason;
+import io.aeron.cluster.codecs.EventCode;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.lockstep.sbe.client.ProofOfferReportDecoder;
+import io.lockstep.sbe.client.RevocationReportDecoder;
 import io.lockstep.sbe.client.TermReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.proof.ProofEnvelope;
@@ -53,6 +56,8 @@ final class ClusterSession implements ClusterTransport, EgressListener
     private long backoffNs = MIN_BACKOFF_NS;
     private long retryAtNs;
     private long keepAliveAtNs;
+    private SessionEndReason endReason = SessionEndReason.CONNECTION_LOST;
+    private boolean isRevocationAnnounced;
     private boolean isClosed;
 
     ClusterSession(final ExchangeClient.Context context, final PrincipalKey key, final Receiver receiver)
@@ -69,7 +74,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
     public int poll(final long nowNs)
     {
         connection.onPoll();
-        if (isClosed)
+        if (isClosed || SessionEndReason.KEY_REVOKED == endReason)
         {
             return 0;
         }
@@ -169,6 +174,10 @@ final class ClusterSession implements ClusterTransport, EgressListener
         {
             isProofOffered = context.proofOfSender();
         }
+        else if (isTemplate(RevocationReportDecoder.TEMPLATE_ID, buffer, offset, length))
+        {
+            isRevocationAnnounced = true;
+        }
         else if (null != guard && isTemplate(TermReportDecoder.TEMPLATE_ID, buffer, offset, length))
         {
             termReport.wrapAndApplyHeader(buffer, offset, messageHeader);
@@ -187,6 +196,21 @@ final class ClusterSession implements ClusterTransport, EgressListener
         return length >= MessageHeaderDecoder.ENCODED_LENGTH &&
             templateId == messageHeader.wrap(buffer, offset).templateId() &&
             ProofOfferReportDecoder.SCHEMA_ID == messageHeader.schemaId();
+    }
+
+    public void onSessionEvent(
+        final long correlationId,
+        final long clusterSessionId,
+        final long leadershipTermId,
+        final int leaderMemberId,
+        final EventCode code,
+        final String detail)
+    {
+        if (EventCode.CLOSED == code && null != cluster && clusterSessionId == cluster.clusterSessionId())
+        {
+            endReason = CloseReason.TIMEOUT.name().equals(detail) ?
+                SessionEndReason.TIMEOUT : SessionEndReason.CLOSED_BY_EXCHANGE;
+        }
     }
 
     public void onNewLeader(
@@ -287,6 +311,8 @@ final class ClusterSession implements ClusterTransport, EgressListener
         asyncConnect = null;
         signer = nextSigner;
         lastFailure = null;
+        endReason = SessionEndReason.CONNECTION_LOST;
+        isRevocationAnnounced = false;
         backoffNs = MIN_BACKOFF_NS;
         keepAliveAtNs = nowNs + context.keepAliveIntervalNs();
         onLeader(cluster.leaderMemberId());
@@ -314,7 +340,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
             }
             if (cluster.isClosed() || connection.isClosed())
             {
-                onFailure(nowNs, new IllegalStateException("the cluster session was lost"));
+                onFailure(nowNs, new SessionLostException(endReason));
                 return workCount + 1;
             }
             if (nowNs - keepAliveAtNs >= 0)
@@ -421,6 +447,13 @@ final class ClusterSession implements ClusterTransport, EgressListener
         if (wasOpen)
         {
             receiver.onDisconnected();
+            receiver.onSessionEnded(endReason);
+        }
+        else if (ex instanceof AuthenticationException && SessionEndReason.LOGON_REJECTED != endReason)
+        {
+            // A rejected logon alone may be a lockout, which ends. An announcement alone may be a change of rights.
+            endReason = isRevocationAnnounced ? SessionEndReason.KEY_REVOKED : SessionEndReason.LOGON_REJECTED;
+            receiver.onSessionEnded(endReason);
         }
     }
 }

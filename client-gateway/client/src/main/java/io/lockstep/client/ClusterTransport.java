@@ -28,6 +28,11 @@ interface ClusterTransport extends AutoCloseable
         /** The session was lost. */
         void onDisconnected();
 
+        /** Follows {@link #onDisconnected}, and also reports a rejected logon. */
+        default void onSessionEnded(final SessionEndReason reason)
+        {
+        }
+
         /** The number of commands that await a response. The default makes every change of session known. */
         default int inFlight()
         {

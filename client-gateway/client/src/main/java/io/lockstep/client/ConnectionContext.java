@@ -22,9 +22,7 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
     private Path keyFile;
     private String principalId;
     private byte[] secret;
-    private ErrorHandler errorHandler = (throwable) ->
-    {
-    };
+    private ErrorHandler errorHandler = new PrintingErrorHandler();
     private NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
     ConnectionContext()
@@ -92,7 +90,7 @@ public abstract class ConnectionContext<T extends ConnectionContext<T>>
 
     /**
      * Sets the handler for non-fatal errors: lost connections, rejected logons, node failovers, and exceptions from a
-     * listener. It is called on the polling thread or the Aeron client's thread.
+     * listener. It is called on the polling thread or the Aeron client's thread. The default prints to standard error.
      */
     public T errorHandler(final ErrorHandler errorHandler)
     {

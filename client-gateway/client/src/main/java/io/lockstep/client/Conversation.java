@@ -1,11 +1,13 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.client.AssetReportDecoder;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.InstrumentReportDecoder;
 import io.lockstep.sbe.client.MessageLimitReportDecoder;
 import io.lockstep.sbe.client.MoveOrderDecoder;
 import io.lockstep.sbe.client.NewLinkedOrdersDecoder;
@@ -75,6 +77,7 @@ final class Conversation implements ClusterTransport.Receiver
     private long lastAnswerNs;
     private long highestAnsweredId;
     private boolean continuesResends;
+    private boolean isRevoked;
 
     Conversation(final ExchangeClient.Context context)
     {
@@ -145,6 +148,12 @@ final class Conversation implements ClusterTransport.Receiver
     {
         lastOrderTimeNs = Math.max(context.epochNanoClock().nanoTime(), lastOrderTimeNs + 1);
         return lastOrderTimeNs;
+    }
+
+    /** Returns a request's own time if it has one. */
+    long orderTimeNs(final long requestTimeNs)
+    {
+        return ExchangeCommands.NOW == requestTimeNs ? nextOrderTimeNs() : requestTimeNs;
     }
 
     /** The pseudo account id for an account's dead man's switch commands, so that they do not block its orders. */
@@ -312,14 +321,7 @@ final class Conversation implements ClusterTransport.Receiver
         pending.resendAll();
         messagePacer.onConnected();
         router.onConnected();
-        try
-        {
-            listener.onConnected(leaderMemberId);
-        }
-        catch (final Exception ex)
-        {
-            context.errorHandler().onError(ex);
-        }
+        router.dispatcher.call((target) -> target.onConnected(leaderMemberId));
     }
 
     public void onHandOver()
@@ -331,14 +333,18 @@ final class Conversation implements ClusterTransport.Receiver
     {
         messagePacer.onDisconnected();
         router.onDisconnected();
-        try
-        {
-            listener.onDisconnected();
-        }
-        catch (final Exception ex)
-        {
-            context.errorHandler().onError(ex);
-        }
+        router.dispatcher.call(ExchangeListener::onDisconnected);
+    }
+
+    public void onSessionEnded(final SessionEndReason reason)
+    {
+        isRevoked = SessionEndReason.KEY_REVOKED == reason;
+        router.dispatcher.call((target) -> target.onSessionEnded(reason));
+    }
+
+    boolean isRevoked()
+    {
+        return isRevoked;
     }
 
     public void onMessage(final DirectBuffer buffer, final int offset, final int length)
@@ -370,6 +376,8 @@ final class Conversation implements ClusterTransport.Receiver
                     Bool.TRUE == balanceReport.lastOfCommand());
                 case StateHashReportDecoder.TEMPLATE_ID ->
                     onAnswer(stateHashReport.wrapAndApplyHeader(buffer, offset, header).correlationId(), true);
+                case InstrumentReportDecoder.TEMPLATE_ID, AssetReportDecoder.TEMPLATE_ID -> onAnswer(
+                    buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN), true);
                 case MessageLimitReportDecoder.TEMPLATE_ID ->
                 {
                     messagePacer.onReport(limitReport.wrapAndApplyHeader(buffer, offset, header));

@@ -484,7 +484,7 @@ public final class EventTail implements AutoCloseable
         private boolean skipsDeletedEvents;
         private int[] nodeOrder = {};
         private IntSupplier preferredNode = () -> Aeron.NULL_VALUE;
-        private String responseHost = "127.0.0.1";
+        private String responseHost = "";
         private int controlStreamId = 10;
         private Checkpoint checkpoint = Checkpoint.START;
         private long chainId;
@@ -565,7 +565,7 @@ public final class EventTail implements AutoCloseable
             return this;
         }
 
-        /** Sets the host name or address at which the nodes can reach this process. Default: 127.0.0.1. */
+        /** Sets the host at which the nodes can reach this process. Default: the address that routes to them. */
         public Context responseHost(final String responseHost)
         {
             this.responseHost = responseHost;
@@ -574,7 +574,7 @@ public final class EventTail implements AutoCloseable
 
         String responseHost()
         {
-            return responseHost;
+            return responseHost.isEmpty() ? RouteResolver.localHost(archives) : responseHost;
         }
 
         /** Sets the stream id of archive control requests. Default: 10, as in Aeron. */

@@ -1,5 +1,7 @@
 package io.lockstep.client;
 
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import io.aeron.exceptions.TimeoutException;
 import io.aeron.security.AuthenticationException;
 import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
@@ -7,6 +9,7 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -135,6 +138,30 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         return transport.isConnected();
     }
 
+    /** Returns true once the key has been revoked. The client then never connects again. */
+    public boolean isRevoked()
+    {
+        return tracker.isRevoked();
+    }
+
+    /**
+     * Returns the key's accounts. The list is empty until the logon has named them, at the latest with the first
+     * response. It stays empty for a key that is no trader's, or that has more than 1,000 accounts.
+     */
+    public List<Long> accountIds()
+    {
+        return router.accountIds();
+    }
+
+    /**
+     * Returns a request time that is later than all that this client has used. Persist it with the client order id,
+     * and give it to {@link OrderRequest#requestTimeNs(long)} in every attempt.
+     */
+    public long nextRequestTimeNs()
+    {
+        return tracker.nextOrderTimeNs();
+    }
+
     /** Returns true if there is a session, and no other sender can make the exchange apply a command in it. */
     public boolean hasProofOfSender()
     {
@@ -232,7 +259,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             if (deadlineNs - context.nanoClock().nanoTime() < 0 || Thread.currentThread().isInterrupted())
             {
                 final TimeoutException ex = new TimeoutException(
-                    "no session with the exchange at " + context.ingressEndpoints);
+                    "no session with the exchange at " + context.ingressEndpoints + ", whose nodes must be able to " +
+                    "send UDP to " + ChannelUri.parse(context.egressChannel()).get(CommonContext.ENDPOINT_PARAM_NAME));
                 ex.initCause(transport.lastFailure());
                 throw ex;
             }
@@ -249,7 +277,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         private long recoveryTimeoutNs = TimeUnit.SECONDS.toNanos(60);
         private String ingressEndpoints;
         private String ingressChannel = "aeron:udp?term-length=1m";
-        private String egressChannel = "aeron:udp?endpoint=127.0.0.1:0|term-length=1m";
+        private String egressChannel;
         private ExchangeListener listener;
         private long replyTimeoutNs = TimeUnit.SECONDS.toNanos(5);
         private long firstCorrelationId = 1;
@@ -298,7 +326,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 
         /**
          * Sets the Aeron UDP channel for responses. The nodes must be able to reach its endpoint; port 0 picks a free
-         * port.
+         * port. Default: a free port on the local address that routes to the nodes.
          */
         public Context egressChannel(final String egressChannel)
         {
@@ -308,7 +336,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 
         String egressChannel()
         {
-            return egressChannel;
+            return null != egressChannel ? egressChannel :
+                "aeron:udp?endpoint=" + RouteResolver.localHost(ingressEndpoints) + ":0|term-length=1m";
         }
 
         /** Sets the listener for responses, which {@link ExchangeClient#poll()} calls. Required. */
@@ -544,8 +573,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * Sets how long replies wait for missed reports while no gateway supplies any. An account that is not followed
-         * waits for at most 5 s. 0 turns recovery off. Default: 60 s.
+         * Sets how long replies wait for missed reports while no gateway supplies any. Unless an account is followed,
+         * the wait is at most 5 s until a gateway has reached this client. 0 turns recovery off. Default: 60 s.
          */
         public Context recoveryTimeoutNs(final long recoveryTimeoutNs)
         {

@@ -4,15 +4,16 @@ import io.lockstep.sbe.ReplyOptions;
 import io.lockstep.sbe.client.AdjustBalanceEncoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderEncoder;
 import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
+import io.lockstep.sbe.client.AssetQueryEncoder;
 import io.lockstep.sbe.client.BalanceQueryEncoder;
 import io.lockstep.sbe.client.CancelAllAfterEncoder;
+import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CancelOrderListEncoder;
 import io.lockstep.sbe.client.CompleteWithdrawalEncoder;
 import io.lockstep.sbe.client.DepositEncoder;
-import io.lockstep.sbe.client.CancelConnectionOrdersEncoder;
-import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.HoldWithdrawalEncoder;
+import io.lockstep.sbe.client.InstrumentQueryEncoder;
 import io.lockstep.sbe.client.MassCancelEncoder;
 import io.lockstep.sbe.client.MoveOrderEncoder;
 import io.lockstep.sbe.client.NewLinkedOrdersEncoder;
@@ -23,6 +24,7 @@ import io.lockstep.sbe.client.NewTrailingStopEncoder;
 import io.lockstep.sbe.client.OrderQueryEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
+import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.TransferEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
@@ -58,6 +60,8 @@ public abstract class ExchangeCommands extends ControlCommands
     private final HoldWithdrawalEncoder holdWithdrawal = new HoldWithdrawalEncoder();
     private final CompleteWithdrawalEncoder completeWithdrawal = new CompleteWithdrawalEncoder();
     private final AdjustBalanceEncoder adjustBalance = new AdjustBalanceEncoder();
+    private final InstrumentQueryEncoder instrumentQuery = new InstrumentQueryEncoder();
+    private final AssetQueryEncoder assetQuery = new AssetQueryEncoder();
     private final BalanceQueryEncoder balanceQuery = new BalanceQueryEncoder();
     private final CancelConnectionOrdersEncoder cancelConnectionOrders = new CancelConnectionOrdersEncoder();
     private final SetMakerProtectionEncoder setMakerProtection = new SetMakerProtectionEncoder();
@@ -162,7 +166,7 @@ public abstract class ExchangeCommands extends ControlCommands
     public final long newOrder(final OrderRequest request)
     {
         return tracker.sendOrder(
-            NewOrderEncoder.TEMPLATE_ID, orders.newOrder(tracker.nextOrderTimeNs(), request),
+            NewOrderEncoder.TEMPLATE_ID, orders.newOrder(tracker.orderTimeNs(request.requestTimeNs), request),
             request.accountId);
     }
 
@@ -175,7 +179,8 @@ public abstract class ExchangeCommands extends ControlCommands
     public final long newOrderAgain(final OrderRequest request)
     {
         return tracker.sendOrder(
-            NewOrderAgainEncoder.TEMPLATE_ID, orders.newOrderAgain(tracker.nextOrderTimeNs(), request),
+            NewOrderAgainEncoder.TEMPLATE_ID,
+            orders.newOrderAgain(tracker.orderTimeNs(request.requestTimeNs), request),
             request.accountId);
     }
 
@@ -223,7 +228,8 @@ public abstract class ExchangeCommands extends ControlCommands
     {
         return tracker.sendOrder(
             NewTrailingStopEncoder.TEMPLATE_ID,
-            orders.newTrailingStop(tracker.nextOrderTimeNs(), request, trailingDelta, false), request.accountId);
+            orders.newTrailingStop(tracker.orderTimeNs(request.requestTimeNs), request, trailingDelta, false),
+            request.accountId);
     }
 
     /**
@@ -236,7 +242,8 @@ public abstract class ExchangeCommands extends ControlCommands
     {
         return tracker.sendOrder(
             NewTrailingStopEncoder.TEMPLATE_ID,
-            orders.newTrailingStop(tracker.nextOrderTimeNs(), request, trailingDelta, true), request.accountId);
+            orders.newTrailingStop(tracker.orderTimeNs(request.requestTimeNs), request, trailingDelta, true),
+            request.accountId);
     }
 
     /**
@@ -249,7 +256,7 @@ public abstract class ExchangeCommands extends ControlCommands
     {
         return tracker.sendOrder(
             request.isPlainPair() ? NewOrderListEncoder.TEMPLATE_ID : NewLinkedOrdersEncoder.TEMPLATE_ID,
-            orders.newOrderList(tracker.nextOrderTimeNs(), request),
+            orders.newOrderList(tracker.orderTimeNs(request.requestTimeNs), request),
             request.accountId);
     }
 
@@ -296,7 +303,7 @@ public abstract class ExchangeCommands extends ControlCommands
     public final long replaceOrder(final ReplaceRequest request)
     {
         return tracker.sendOrder(
-            ReplaceOrderEncoder.TEMPLATE_ID, orders.replaceOrder(tracker.nextOrderTimeNs(), request),
+            ReplaceOrderEncoder.TEMPLATE_ID, orders.replaceOrder(tracker.orderTimeNs(request.requestTimeNs), request),
             request.accountId);
     }
 
@@ -695,6 +702,36 @@ public abstract class ExchangeCommands extends ControlCommands
         tracker.begin(balanceQuery)
             .accountId(accountId);
         return tracker.send(balanceQuery);
+    }
+
+    /**
+     * Looks up an instrument by its symbol, in which underscores are optional. It needs feature level 9.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long queryInstrument(final CharSequence symbol)
+    {
+        Arguments.code("symbol", symbol);
+        return tracker.send(
+            tracker.begin(instrumentQuery).instrumentId(InstrumentQueryEncoder.instrumentIdNullValue()).symbol(symbol));
+    }
+
+    /** As {@link #queryInstrument(CharSequence)}, by its id. */
+    public final long queryInstrument(final int instrumentId)
+    {
+        Arguments.id("instrumentId", instrumentId);
+        return tracker.send(tracker.begin(instrumentQuery).instrumentId(instrumentId).symbol(""));
+    }
+
+    /**
+     * Looks up an asset's code and scale. It needs feature level 9.
+     *
+     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
+     */
+    public final long queryAsset(final int assetId)
+    {
+        Arguments.id("assetId", assetId);
+        return tracker.send(tracker.begin(assetQuery).assetId(assetId));
     }
 
     private static void checkMovement(final long accountId, final int assetId, final CharSequence transferId)

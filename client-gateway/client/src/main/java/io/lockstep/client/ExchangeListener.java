@@ -1,9 +1,11 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.client.AssetReportDecoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.InstrumentReportDecoder;
 import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplayStatus;
@@ -48,6 +50,16 @@ public interface ExchangeListener
     {
     }
 
+    /** Responds to {@link ExchangeClient#queryInstrument}. */
+    default void onInstrumentReport(final InstrumentReportDecoder report)
+    {
+    }
+
+    /** Responds to {@link ExchangeClient#queryAsset}. */
+    default void onAssetReport(final AssetReportDecoder report)
+    {
+    }
+
     /**
      * Reports that a command duplicates an earlier one and had no effect. The original's result follows. Any earlier
      * reports for this command belong to a response that was interrupted.
@@ -79,6 +91,26 @@ public interface ExchangeListener
     {
     }
 
+    /** Says why there is no session: after {@link #onDisconnected}, and after a rejected logon. */
+    default void onSessionEnded(final SessionEndReason reason)
+    {
+    }
+
+    /**
+     * Reports that all replies are held until missed reports or a snapshot have been fetched. Orders may fill
+     * meanwhile without a report, so a maker should cancel its quotes. Commands are still sent.
+     *
+     * @param lastAccountSeq of the last report that was delivered.
+     */
+    default void onRecoveryStarted(final long accountId, final long lastAccountSeq)
+    {
+    }
+
+    /** Reports that no reply is held any more. */
+    default void onRecoveryEnded()
+    {
+    }
+
     /**
      * Begins an account's state as of one report. It comes right after that report, and replaces all that is known
      * about the account. Its orders and balances follow within the same poll.
@@ -103,12 +135,32 @@ public interface ExchangeListener
     }
 
     /**
-     * Reports that missed reports, or a snapshot, could not be fetched. Delivery goes on after the gap. For EXPIRED and
-     * UNKNOWN_SEQUENCE a followed account then gets a snapshot.
+     * Reports that missed reports, or a snapshot, could not be fetched. Delivery goes on after the gap. After EXPIRED
+     * and UNKNOWN_SEQUENCE a snapshot follows. After UNAVAILABLE the client fetches the gap once a gateway is back,
+     * for {@link #onLateReport}. The default prints to standard error.
      *
-     * @param lastAccountSeq of the last report before the gap.
+     * @param lastAccountSeq of the last report before the gap; {@link ExchangeClient#FROM_SNAPSHOT} if that is unknown.
      */
     default void onRecoveryFailed(final long accountId, final long lastAccountSeq, final ReplayStatus reason)
+    {
+        System.err.println("lockstep client: cannot fetch the reports of account " + accountId + " after number " +
+            lastAccountSeq + ": " + reason + "; see ExchangeListener.onRecoveryFailed");
+    }
+
+    /**
+     * Delivers a report from a gap that was UNAVAILABLE. Later reports have overtaken it, so count its fill, but take
+     * neither the order's state nor the accountSeq from it.
+     */
+    default void onLateReport(final ExecutionReportDecoder report)
+    {
+    }
+
+    /**
+     * Reports that {@link #onLateReport} has delivered a whole gap. A snapshot follows the account's last gap.
+     *
+     * @param lastAccountSeq as {@link #onRecoveryFailed} has named it.
+     */
+    default void onGapRepaired(final long accountId, final long lastAccountSeq)
     {
     }
 

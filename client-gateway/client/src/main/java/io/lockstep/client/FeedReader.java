@@ -148,9 +148,10 @@ public final class FeedReader implements AutoCloseable
 
     private FeedSubscription subscription(final Context context, final String control, final int streamId)
     {
+        final String host = context.responseHost.isEmpty() ? RouteResolver.localHost(control) : context.responseHost;
         return new FeedSubscription(new ChannelUriStringBuilder().media(CommonContext.UDP_MEDIA)
             .controlEndpoint(control).controlMode(CommonContext.MDC_CONTROL_MODE_DYNAMIC)
-            .endpoint(context.responseHost + ":0").build(), streamId, errorHandler);
+            .endpoint(host + ":0").build(), streamId, errorHandler);
     }
 
     private void onIncrement(final DirectBuffer buffer, final int offset, final int length, final Header header)
@@ -203,13 +204,11 @@ public final class FeedReader implements AutoCloseable
         private FeedListener listener = new FeedListener()
         {
         };
-        private String responseHost = "127.0.0.1";
+        private String responseHost = "";
         private long silenceTimeoutNs = TimeUnit.SECONDS.toNanos(1);
         private String aeronDirectoryName;
         private Aeron aeron;
-        private ErrorHandler errorHandler = (throwable) ->
-        {
-        };
+        private ErrorHandler errorHandler = new PrintingErrorHandler();
         private NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
         /** Sets the feeds of one exchange, as {@code HOST:PORT,HOST:PORT}. Required. */
@@ -226,7 +225,7 @@ public final class FeedReader implements AutoCloseable
             return this;
         }
 
-        /** Sets the host name or address at which the feeds can reach this process. Default: 127.0.0.1. */
+        /** Sets the host at which the feeds can reach this process. Default: the address that routes to them. */
         public Context responseHost(final String responseHost)
         {
             this.responseHost = responseHost;

@@ -12,6 +12,7 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 public final class OrderListRequest
 {
     long accountId;
+    long requestTimeNs;
     int instrumentId;
     ContingencyType contingencyType;
     SelfTradePrevention selfTradePrevention;
@@ -33,6 +34,7 @@ public final class OrderListRequest
     public OrderListRequest reset()
     {
         accountId = 0;
+        requestTimeNs = ExchangeCommands.NOW;
         instrumentId = 0;
         contingencyType = ContingencyType.OCO;
         selfTradePrevention = SelfTradePrevention.NULL_VAL;
@@ -140,5 +142,13 @@ public final class OrderListRequest
     public CharSequence clientListId()
     {
         return clientListId;
+    }
+
+    /** See {@link OrderRequest#requestTimeNs(long)}. */
+    public OrderListRequest requestTimeNs(final long requestTimeNs)
+    {
+        Arguments.range("requestTimeNs", requestTimeNs, 0, Long.MAX_VALUE);
+        this.requestTimeNs = requestTimeNs;
+        return this;
     }
 }

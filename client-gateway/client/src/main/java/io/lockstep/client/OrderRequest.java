@@ -22,6 +22,7 @@ public final class OrderRequest
     public static final long NULL_VALUE = NewOrderEncoder.priceNullValue();
 
     long accountId;
+    long requestTimeNs;
     int instrumentId;
     Side side;
     OrderType orderType;
@@ -46,6 +47,7 @@ public final class OrderRequest
     public OrderRequest reset()
     {
         accountId = 0;
+        requestTimeNs = ExchangeCommands.NOW;
         instrumentId = 0;
         side = null;
         orderType = OrderType.LIMIT;
@@ -290,5 +292,22 @@ public final class OrderRequest
     public CharSequence clientOrderId()
     {
         return clientOrderId;
+    }
+
+    /**
+     * Sets the time of the first attempt, from {@link ExchangeClient#nextRequestTimeNs()}. With it, a retry is never
+     * placed twice, however late it comes. The default, {@link ExchangeCommands#NOW}, makes each attempt a new request.
+     */
+    public OrderRequest requestTimeNs(final long requestTimeNs)
+    {
+        Arguments.range("requestTimeNs", requestTimeNs, 0, Long.MAX_VALUE);
+        this.requestTimeNs = requestTimeNs;
+        return this;
+    }
+
+    /** Returns the time of the first attempt, or {@link ExchangeCommands#NOW}. */
+    public long requestTimeNs()
+    {
+        return requestTimeNs;
     }
 }

@@ -16,6 +16,7 @@ import io.lockstep.sbe.order.OrderField;
 public final class ReplaceRequest
 {
     long accountId;
+    long requestTimeNs;
     int instrumentId;
     long orderId;
     CharSequence origClientOrderId;
@@ -40,6 +41,7 @@ public final class ReplaceRequest
     public ReplaceRequest reset()
     {
         accountId = 0;
+        requestTimeNs = ExchangeCommands.NOW;
         instrumentId = 0;
         orderId = ExchangeClient.NULL_ID;
         origClientOrderId = null;
@@ -161,6 +163,14 @@ public final class ReplaceRequest
     public ReplaceRequest continuesChain(final boolean continuesChain)
     {
         options.fields.set(OrderField.CHAIN_ORDER_ID, continuesChain ? 0 : OrderField.CHAIN_ORDER_ID.absentValue);
+        return this;
+    }
+
+    /** See {@link OrderRequest#requestTimeNs(long)}. */
+    public ReplaceRequest requestTimeNs(final long requestTimeNs)
+    {
+        Arguments.range("requestTimeNs", requestTimeNs, 0, Long.MAX_VALUE);
+        this.requestTimeNs = requestTimeNs;
         return this;
     }
 }

@@ -1,10 +1,12 @@
 package io.lockstep.client;
 
-import io.lockstep.sbe.client.PublicIdReportDecoder;
+import io.lockstep.sbe.client.AssetReportDecoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
+import io.lockstep.sbe.client.InstrumentReportDecoder;
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
 import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.sbe.client.StateHashReportDecoder;
@@ -13,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Decodes a reply and calls the listener, whose exceptions go to the error handler. Not thread-safe. */
 final class ReplyDispatcher
@@ -25,6 +28,8 @@ final class ReplyDispatcher
     private final BalanceReportDecoder balances = new BalanceReportDecoder();
     private final StateHashReportDecoder stateHash = new StateHashReportDecoder();
     private final PublicIdReportDecoder publicId = new PublicIdReportDecoder();
+    private final InstrumentReportDecoder instrument = new InstrumentReportDecoder();
+    private final AssetReportDecoder asset = new AssetReportDecoder();
     private final ExchangeListener listener;
     private final ErrorHandler errorHandler;
 
@@ -52,6 +57,10 @@ final class ReplyDispatcher
                     listener.onBalanceReport(balances.wrapAndApplyHeader(buffer, offset, header));
                 case PublicIdReportDecoder.TEMPLATE_ID ->
                     listener.onPublicId(publicId.wrapAndApplyHeader(buffer, offset, header));
+                case InstrumentReportDecoder.TEMPLATE_ID ->
+                    listener.onInstrumentReport(instrument.wrapAndApplyHeader(buffer, offset, header));
+                case AssetReportDecoder.TEMPLATE_ID ->
+                    listener.onAssetReport(asset.wrapAndApplyHeader(buffer, offset, header));
                 default -> listener.onStateHashReport(stateHash.wrapAndApplyHeader(buffer, offset, header));
             }
         }
@@ -63,32 +72,37 @@ final class ReplyDispatcher
 
     void dispatchSnapshot(final long accountId, final long accountSeq, final List<DirectBuffer> entries)
     {
-        call(() -> listener.onSnapshotBegin(accountId, accountSeq));
+        call((target) -> target.onSnapshotBegin(accountId, accountSeq));
         for (final DirectBuffer entry : entries)
         {
             final int templateId = header.wrap(entry, 0).templateId();
             if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
             {
-                call(() -> listener.onSnapshotOrder(execution.wrapAndApplyHeader(entry, 0, header)));
+                call((target) -> target.onSnapshotOrder(execution.wrapAndApplyHeader(entry, 0, header)));
             }
             else if (BalanceReportDecoder.TEMPLATE_ID == templateId)
             {
-                call(() -> listener.onSnapshotBalances(balances.wrapAndApplyHeader(entry, 0, header)));
+                call((target) -> target.onSnapshotBalances(balances.wrapAndApplyHeader(entry, 0, header)));
             }
         }
-        call(() -> listener.onSnapshotEnd(accountId, accountSeq));
+        call((target) -> target.onSnapshotEnd(accountId, accountSeq));
     }
 
     void dispatchFailure(final long accountId, final long accountSeq, final ReplayStatus reason)
     {
-        call(() -> listener.onRecoveryFailed(accountId, accountSeq, reason));
+        call((target) -> target.onRecoveryFailed(accountId, accountSeq, reason));
     }
 
-    private void call(final Runnable callback)
+    void dispatchLate(final DirectBuffer buffer, final int offset)
+    {
+        call((target) -> target.onLateReport(execution.wrapAndApplyHeader(buffer, offset, header)));
+    }
+
+    void call(final Consumer<ExchangeListener> callback)
     {
         try
         {
-            callback.run();
+            callback.accept(listener);
         }
         catch (final Exception ex)
         {

@@ -2,6 +2,8 @@ package io.lockstep.client;
 
 import org.agrona.DirectBuffer;
 
+import java.util.List;
+
 /** Stands between the replies that {@link Conversation} has accepted and the listener. This base only passes them. */
 class ReplyRouter
 {
@@ -33,6 +35,11 @@ class ReplyRouter
     int poll(final long nowNs)
     {
         return 0;
+    }
+
+    List<Long> accountIds()
+    {
+        return List.of();
     }
 
     boolean isHolding()

@@ -19,8 +19,6 @@ final class ReportFetcher
     /** Each attempt may be silent for this much longer than the one before. */
     private static final long SILENCE_STEP_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** For all fetches of one hold together, because a program that names no account does not expect to wait. */
-    private static final long UNFOLLOWED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReplayEntryDecoder entry = new ReplayEntryDecoder();
@@ -31,10 +29,9 @@ final class ReportFetcher
     private AccountCursor account;
     private ReportQueryKind kind;
     private long lastAccountSeq;
-    private long correlationId = ReportQuerySender.FIRST_FETCH_ID;
+    private long correlationId;
     private long timeoutNs;
     private long lastPollNs;
-    private long unfollowedNs;
     private long stalledNs;
     private long silentNs;
     private long maxSilenceNs;
@@ -85,7 +82,7 @@ final class ReportFetcher
 
     void retryAfter(final long delayNs)
     {
-        correlationId--;
+        correlationId = sender.nextFetchId();
         snapshot.clear();
         isSent = false;
         silentNs = 0;
@@ -99,8 +96,7 @@ final class ReportFetcher
         lastPollNs = nowNs;
         stalledNs += elapsedNs;
         silentNs += elapsedNs;
-        unfollowedNs += account.isFollowed ? 0 : elapsedNs;
-        if (stalledNs > timeoutNs || unfollowedNs > UNFOLLOWED_TIMEOUT_NS)
+        if (stalledNs > timeoutNs)
         {
             finish(ReplayStatus.UNAVAILABLE);
             return 1;
@@ -126,12 +122,6 @@ final class ReportFetcher
     {
         sender.changeServer();
         retryAfter(RETRY_NS);
-    }
-
-    /** No reply is held any more. */
-    void onDrained()
-    {
-        unfollowedNs = 0;
     }
 
     void onServerCount(final int count)

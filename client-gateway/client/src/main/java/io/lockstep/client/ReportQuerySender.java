@@ -24,6 +24,7 @@ final class ReportQuerySender
         new ReportQueryEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
     private final ClusterTransport transport;
     private final MessagePacer pacer;
+    private long fetchId = FIRST_FETCH_ID;
     private int server;
 
     ReportQuerySender(final ClusterTransport transport, final MessagePacer pacer)
@@ -46,6 +47,11 @@ final class ReportQuerySender
     long sessionId()
     {
         return transport.sessionId();
+    }
+
+    long nextFetchId()
+    {
+        return --fetchId;
     }
 
     /** Later queries go to the next gateway. */

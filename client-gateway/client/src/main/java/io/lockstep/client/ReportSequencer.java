@@ -1,10 +1,11 @@
 package io.lockstep.client;
 
-import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.AccountSeqReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.LogonReportDecoder;
+import io.lockstep.sbe.client.PublicIdReportDecoder;
 import io.lockstep.sbe.client.ReplayEndDecoder;
 import io.lockstep.sbe.client.ReplayEntryDecoder;
 import io.lockstep.sbe.client.ReplayStatus;
@@ -15,12 +16,15 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,16 +32,20 @@ import java.util.concurrent.TimeUnit;
  * fetches exactly the missing reports, and then goes on. So a replayed report never overtakes a response.
  * <p>
  * A leader's replies to a session are reliable, so reports are lost only with a leader or a session. After either, it
- * asks for each account's last accountSeq. The answer queues like any reply, and shows a lost last report.
+ * asks for each account's last accountSeq. The answer queues like any reply, and shows a lost last report. The
+ * logon names the first numbers, so that also holds before an account's first report.
  * <p>
  * Not thread-safe. It allocates for a new account, and while it holds replies.
  */
-final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receiver
+final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receiver, GapRepairer.Observer
 {
     static final long MAX_HELD_BYTES = 32 << 20;
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MAX_PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(8);
+    /** A program that has named no account does not expect to wait long for a gateway that it has never heard. */
+    private static final long UNREACHED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Each attempt holds the replies, and a gateway may answer pings long before it can take a snapshot. */
+    private static final long SNAPSHOT_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
     /** Sessions are numbered one by one, but a restore raises their ids to a floor that gains a million a second. */
     private static final long RESTORE_SESSION_GAP = 5_000_000;
     private static final int PROBES_PER_POLL = 64;
@@ -46,25 +54,34 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();
     private final AccountSeqReportDecoder position = new AccountSeqReportDecoder();
+    private final LogonReportDecoder logon = new LogonReportDecoder();
     private final CommandResultDecoder reject = new CommandResultDecoder();
     private final ReplayEndDecoder end = new ReplayEndDecoder();
     private final Long2ObjectHashMap<AccountCursor> byId = new Long2ObjectHashMap<>();
     private final List<AccountCursor> accounts = new ArrayList<>();
+    private final Set<Long> logonAccountIds = new LinkedHashSet<>();
+    private final LongHashSet owedSnapshots = new LongHashSet();
     private final Deque<DirectBuffer> held = new ArrayDeque<>();
     private final ExchangeClient.Context context;
     private final ReportQuerySender sender;
     private final ReportFetcher fetcher;
+    private final GapRepairer repairer;
+    private final ReportServerProbe servers;
     private final PublicIdFetcher publicIds;
     private long sessionId;
     private long heldBytes;
     private int unprobedCount;
     private int probeIndex;
     private long probeAtNs;
-    private long pingAtNs;
-    private long pingIntervalNs = RETRY_NS;
+    private long owedSnapshotsAtNs;
+    private int leaderCount;
+    private int logonAccountCount;
     private boolean isTrader;
     private boolean isOff;
-    private boolean hasReachedServer;
+    private boolean hasReply;
+    /** Whether a session has ended before anything came in it, not even its LogonReport. */
+    private boolean hasLostLogon;
+    private boolean isHoldAnnounced;
     /** Why the held replies are being passed on without further fetches; null while recovery works. */
     private ReplayStatus failure;
 
@@ -75,7 +92,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         this.sender = sender;
         fetcher = new ReportFetcher(sender, this);
         publicIds = new PublicIdFetcher(sender, dispatcher);
-        pingAtNs = context.nanoClock().nanoTime();
+        repairer = new GapRepairer(sender, dispatcher, this);
+        servers = new ReportServerProbe(sender, context.nanoClock().nanoTime());
         context.followedAccounts().forEach((accountId, accountSeq) ->
         {
             final AccountCursor account = cursorOf(accountId, accountSeq);
@@ -101,10 +119,28 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     @Override
     void requestSnapshot(final long accountId)
     {
-        final AccountCursor account = cursorOf(accountId, ExchangeClient.FROM_SNAPSHOT);
-        account.isFollowed = true;
+        cursorOf(accountId, ExchangeClient.FROM_SNAPSHOT).isFollowed = true;
+        onGapsClosed(accountId);
+    }
+
+    @Override
+    public void onGapsClosed(final long accountId)
+    {
+        final AccountCursor account = byId.get(accountId);
         account.needsSnapshot = true;
         probe(account);
+    }
+
+    @Override
+    public void onServerSilent()
+    {
+        servers.onSilence();
+    }
+
+    @Override
+    List<Long> accountIds()
+    {
+        return logonAccountIds.size() < logonAccountCount ? List.of() : List.copyOf(logonAccountIds);
     }
 
     @Override
@@ -131,8 +167,11 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         {
             // The new history cannot fill the gaps of the lost one.
             fetcher.finish(ReplayStatus.UNAVAILABLE);
+            repairer.forget();
         }
         sessionId = sender.sessionId();
+        leaderCount++;
+        repairer.fetcher.retryAfter(0);
         fetcher.retryAfter(0);
         for (int i = 0; i < accounts.size(); i++)
         {
@@ -160,6 +199,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     @Override
     void onDisconnected()
     {
+        hasLostLogon = !hasReply;
         held.add(SESSION_END);
         drain();
     }
@@ -173,12 +213,18 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         {
             workCount += fetcher.poll(nowNs);
         }
-        else if (!isOff && !hasReachedServer && !accounts.isEmpty() && nowNs - pingAtNs >= 0)
+        else if (servers.isReached())
         {
-            sender.changeServer();
-            sender.send(ReportQueryKind.REPLAY, ReportQuerySender.PING_ID, accounts.get(0).accountId, 0, 0);
-            pingAtNs = nowNs + pingIntervalNs;
-            pingIntervalNs = Math.min(2 * pingIntervalNs, MAX_PING_INTERVAL_NS);
+            workCount += repairer.poll(nowNs, context.recoveryTimeoutNs());
+            if (!owedSnapshots.isEmpty() && nowNs - owedSnapshotsAtNs >= 0)
+            {
+                owedSnapshots.forEachLong(this::onGapsClosed);
+                owedSnapshots.clear();
+            }
+        }
+        else if (!isOff && !accounts.isEmpty() && (servers.isServerKnown() || hasReply))
+        {
+            servers.poll(accounts.get(0).accountId, nowNs);
         }
         return workCount;
     }
@@ -209,12 +255,22 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     {
         if (ReplayEntryDecoder.TEMPLATE_ID == templateId)
         {
+            servers.onAnswer();
             fetcher.onEntry(buffer, offset, length);
+            repairer.fetcher.onEntry(buffer, offset, length);
         }
         else if (ReplayEndDecoder.TEMPLATE_ID == templateId)
         {
-            hasReachedServer = true;
+            servers.onAnswer();
             fetcher.onEnd(end.wrapAndApplyHeader(buffer, offset, header));
+            repairer.fetcher.onEnd(end);
+        }
+        else if (LogonReportDecoder.TEMPLATE_ID == templateId)
+        {
+            servers.onServerCount(logon.wrapAndApplyHeader(buffer, offset, header).serverCount());
+            isTrader = true;
+            isOff = false;
+            enqueue(buffer, offset, length);
         }
         else if (CommandResultDecoder.TEMPLATE_ID == templateId)
         {
@@ -237,6 +293,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     private void onPosition(final DirectBuffer buffer, final int offset, final int length)
     {
         fetcher.onServerCount(position.wrapAndApplyHeader(buffer, offset, header).serverCount());
+        repairer.fetcher.onServerCount(position.serverCount());
+        servers.onServerCount(position.serverCount());
         isTrader = Bool.TRUE == position.isTrader();
         isOff = !isTrader;
         if (isOff)
@@ -261,6 +319,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         if (correlationId <= ReportQuerySender.FIRST_FETCH_ID)
         {
             fetcher.finish(ReplayStatus.NOT_SUPPORTED);
+            repairer.fetcher.finish(ReplayStatus.NOT_SUPPORTED);
         }
         for (int i = 0; i < accounts.size() && unprobedCount > 0; i++)
         {
@@ -275,6 +334,12 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
 
     @Override
     void onReply(final DirectBuffer buffer, final int offset, final int length)
+    {
+        hasReply = true;
+        enqueue(buffer, offset, length);
+    }
+
+    private void enqueue(final DirectBuffer buffer, final int offset, final int length)
     {
         if (isOff && held.isEmpty())
         {
@@ -307,9 +372,10 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             heldBytes -= held.remove().capacity();
         }
         failure = null;
-        if (held.isEmpty())
+        if (held.isEmpty() && isHoldAnnounced)
         {
-            fetcher.onDrained();
+            isHoldAnnounced = false;
+            dispatcher.call(ExchangeListener::onRecoveryEnded);
         }
     }
 
@@ -326,8 +392,36 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             position.wrapAndApplyHeader(buffer, offset, header);
             return tryAdvance(byId.get(position.accountId()), position.accountSeq());
         }
+        if (LogonReportDecoder.TEMPLATE_ID == templateId)
+        {
+            logonAccountCount = logon.wrapAndApplyHeader(buffer, offset, header).accountCount();
+            logon.accounts().forEach((account) -> onLogon(account.accountId(), account.accountSeq()));
+            return true;
+        }
         dispatcher.dispatch(buffer, offset);
         return true;
+    }
+
+    /** Each leader repeats the numbers of the logon, so they count only for an account that is new here. */
+    private void onLogon(final long accountId, final long accountSeq)
+    {
+        logonAccountIds.add(accountId);
+        if (byId.containsKey(accountId))
+        {
+            return;
+        }
+        final AccountCursor account = cursorOf(accountId, accountSeq);
+        account.sessionId = sessionId;
+        if (leaderCount > 1)
+        {
+            probe(account);
+        }
+        if (hasLostLogon && accountSeq > 0)
+        {
+            owedSnapshots.add(accountId);
+            owedSnapshotsAtNs = context.nanoClock().nanoTime();
+            dispatcher.dispatchFailure(accountId, ExchangeClient.FROM_SNAPSHOT, ReplayStatus.UNAVAILABLE);
+        }
     }
 
     private boolean tryDeliverReport(final DirectBuffer buffer, final int offset, final int length)
@@ -343,7 +437,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         {
             onReplayed(account, buffer, offset);
         }
-        else if (isStatus || !isTrader || report.accountSeq() <= account.skippedSeq)
+        else if (isStatus || !isTrader || isSkipped(account, report.accountSeq()))
         {
             dispatcher.dispatch(buffer, offset);
         }
@@ -353,6 +447,12 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             answerAsStatus(buffer, offset, length);
         }
         return true;
+    }
+
+    private boolean isSkipped(final AccountCursor account, final long accountSeq)
+    {
+        return repairer.claim(account.accountId, accountSeq) ||
+            accountSeq > account.repairableSeq && accountSeq <= account.skippedSeq;
     }
 
     /** For a report that is delivered at another time. If it is a response, its command still needs an answer. */
@@ -390,12 +490,20 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             probe(account);
             return true;
         }
-        if (null != failure || !account.isFollowed && !hasReachedServer)
+        final boolean expectsServer = account.isFollowed || servers.isReached();
+        if (null != failure || !expectsServer && !servers.isPending())
         {
             giveUp(account, lastSeq, null == failure ? ReplayStatus.UNAVAILABLE : failure);
             return true;
         }
-        fetcher.start(account, lastSeq, context.recoveryTimeoutNs(), context.nanoClock().nanoTime());
+        final long timeoutNs =
+            Math.min(context.recoveryTimeoutNs(), expectsServer ? Long.MAX_VALUE : UNREACHED_TIMEOUT_NS);
+        fetcher.start(account, lastSeq, timeoutNs, context.nanoClock().nanoTime());
+        if (!isHoldAnnounced)
+        {
+            isHoldAnnounced = true;
+            dispatcher.call((listener) -> listener.onRecoveryStarted(account.accountId, account.accountSeq));
+        }
         return false;
     }
 
@@ -413,6 +521,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         if (null != snapshot)
         {
             account.needsSnapshot = false;
+            owedSnapshots.remove(account.accountId);
             if (account.snapshotSeq == account.accountSeq)
             {
                 account.snapshot = null;
@@ -431,7 +540,10 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         else
         {
             failure = hasSnapshot(status) ? null : status;
-            hasReachedServer = hasSnapshot(status);
+            if (null != failure)
+            {
+                servers.onSilence();
+            }
             giveUp(account, lastAccountSeq, status);
         }
         drain();
@@ -448,7 +560,17 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         account.accountSeq = newSeq;
         account.skippedSeq = newSeq;
         account.snapshot = null;
-        account.needsSnapshot = account.isFollowed && hasSnapshot(reason);
+        if (ReplayStatus.UNAVAILABLE == reason && account.needsSnapshot)
+        {
+            owedSnapshots.add(account.accountId);
+            owedSnapshotsAtNs = context.nanoClock().nanoTime() + (null == failure ? 0 : SNAPSHOT_RETRY_NS);
+        }
+        account.needsSnapshot = hasSnapshot(reason);
+        if (ReplayStatus.UNAVAILABLE == reason && isTrader && newSeq > deliveredSeq)
+        {
+            account.repairableSeq = newSeq;
+            repairer.add(account.accountId, deliveredSeq, newSeq);
+        }
         if (isTrader || account.isFollowed)
         {
             dispatcher.dispatchFailure(account.accountId, deliveredSeq, reason);
@@ -476,7 +598,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             {
                 answerAsStatus(reply, 0, reply.capacity());
             }
-            else if (SESSION_END != reply && AccountSeqReportDecoder.TEMPLATE_ID != templateId)
+            else if (SESSION_END != reply && AccountSeqReportDecoder.TEMPLATE_ID != templateId &&
+                LogonReportDecoder.TEMPLATE_ID != templateId)
             {
                 dispatcher.dispatch(reply, 0);
             }

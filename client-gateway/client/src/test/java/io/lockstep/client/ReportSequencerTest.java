@@ -6,6 +6,7 @@ import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CommandResultEncoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportEncoder;
+import io.lockstep.sbe.client.LogonReportEncoder;
 import io.lockstep.sbe.client.ReplayEndEncoder;
 import io.lockstep.sbe.client.ReplayEntryEncoder;
 import io.lockstep.sbe.client.ReplayStatus;
@@ -70,9 +71,22 @@ class ReportSequencerTest extends NoOpListener
         9  | at:9 restore at:12 COMPLETE:12           | [at] [at] UNKNOWN_SEQUENCE@9 [snapshot] snapshot@12
         9  | restore at:12 COMPLETE:12                | [at] [at] UNKNOWN_SEQUENCE@9 [snapshot] snapshot@12
         2  | at:4 restore at:5                        | [at] [2-4] UNAVAILABLE@2 [at] UNKNOWN_SEQUENCE@4 [snapshot]
+        # A gap is fetched once a gateway is back, and a snapshot follows.
+        2  | at:3 4 wait:21 pong e:3 | [at] [2-3] [2-3] [2-3] UNAVAILABLE@2 4 [2-3] late3 repaired@2 [at]
+           | logon:2 6 4 pong e:3 e:4 e:5             | UNAVAILABLE@2 6 4 [2-5] late3 late5 repaired@2 [at]
+           | logon:2 5 pong e:3 3 e:4                 | UNAVAILABLE@2 5 [2-4] late3 late4 repaired@2 [at]
+           | logon:2 4 restore pong                   | UNAVAILABLE@2 4 [at]
+        # The logon names the first number.
+           | logon:2 pong leader logon:2 at:4 e:3 e:4 | [at] [2-4] 3 4
+           | leader logon:2 pong at:3 e:3             | [at] [2-3] 3
+           | disconnect leader logon:2                | UNAVAILABLE@-1 [at]
         # A program that names no account waits only if a gateway has reached it.
            | 3 at:3 pong leader at:4 5 e:4            | 3 [at] [3-4] 4 5
-           | 3 at:3 5                                 | 3 UNAVAILABLE@3 5
+           | 3 at:3 wait:40 5                         | 3 UNAVAILABLE@3 5
+           | 3 at:3 5 e:4                             | 3 [3-4] 4 5
+           | logon:2 restore at:1 COMPLETE:1          | [at] UNKNOWN_SEQUENCE@2 [snapshot] snapshot@1
+           | logon:2 restore at:1 wait:21 wait:602 pong wait:1 | [at] UNKNOWN_SEQUENCE@2 [snapshot] \
+        [snapshot] [snapshot] UNAVAILABLE@1 [at]
            | 3 reject 5 leader                        | 3 5
            | 3 gateway r:9 r:5 leader                 | 3 r9 r5
         """)
@@ -118,6 +132,12 @@ class ReportSequencerTest extends NoOpListener
             case "at", "gateway" -> deliver(new AccountSeqReportEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(ACCOUNT).accountSeq(number).serverCount(2)
                 .isTrader("at".equals(step) ? Bool.TRUE : Bool.FALSE).limit());
+            case "logon" ->
+            {
+                final LogonReportEncoder logon = new LogonReportEncoder().wrapAndApplyHeader(buffer, 0, header);
+                logon.accountCount(1).accountsCount(1).next().accountId(ACCOUNT).accountSeq(number);
+                deliver(logon.limit());
+            }
             case "result", "reject" -> deliver(new CommandResultEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(ACCOUNT).code(RejectCode.UNKNOWN_MESSAGE)
                 .refTemplateId("reject".equals(step) ? ReportQueryEncoder.TEMPLATE_ID : 0).limit());
@@ -182,5 +202,17 @@ class ReportSequencerTest extends NoOpListener
     public void onRecoveryFailed(final long accountId, final long lastAccountSeq, final ReplayStatus reason)
     {
         seen.add(reason + "@" + lastAccountSeq);
+    }
+
+    @Override
+    public void onLateReport(final ExecutionReportDecoder report)
+    {
+        seen.add("late" + report.accountSeq());
+    }
+
+    @Override
+    public void onGapRepaired(final long accountId, final long lastAccountSeq)
+    {
+        seen.add("repaired@" + lastAccountSeq);
     }
 }

@@ -306,6 +306,8 @@ public final class LossTool
         try (CommandSender sender = new CommandSender((listener) -> ExchangeClient.connect(new ExchangeClient.Context()
             .ingressEndpoints(configuration.clusterIngress())
             .egressChannel("aeron:udp?endpoint=" + configuration.clusterEgressHost() + ":0|term-length=1m")
+            // The client retries, and the command reports what finally fails.
+            .errorHandler((error) -> {})
             .aeronDirectoryName(aeronDir)
             .keyFile(keyFile)
             .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60))

@@ -11,6 +11,8 @@ import io.lockstep.sbe.client.SiteReportDecoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settlement.sink.SettlementConfiguration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.time.Instant;
 import java.util.HashSet;
@@ -28,6 +30,7 @@ import java.util.function.Consumer;
  */
 final class CashierClient extends NoOpListener implements AutoCloseable
 {
+    private static final Logger LOG = LoggerFactory.getLogger(CashierClient.class);
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -69,6 +72,7 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         this.client = ExchangeClient.connect(new ExchangeClient.Context()
             .ingressEndpoints(configuration.clusterIngress())
             .egressChannel("aeron:udp?endpoint=" + configuration.clusterEgressHost() + ":0|term-length=1m")
+            .errorHandler((error) -> LOG.debug("cluster connection: {}", error.toString()))
             .aeronDirectoryName(configuration.aeronDir())
             .keyFile(configuration.operationsKeyFile())
             .connectTimeoutNs(CONNECT_TIMEOUT_NS)

@@ -5,6 +5,7 @@ import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.client.SessionEndReason;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.websocket.KeyGateway;
 import io.lockstep.metrics.testing.Scraped;
@@ -40,6 +41,7 @@ class SbeKeyTest extends NoOpListener
     @TempDir
     private Path directory;
     private final List<RejectCode> rejects = new ArrayList<>();
+    private final List<SessionEndReason> ends = new ArrayList<>();
     private FixExchange exchange;
 
     @AfterEach
@@ -52,6 +54,12 @@ class SbeKeyTest extends NoOpListener
     public void onCommandResult(final CommandResultDecoder result)
     {
         rejects.add(result.code());
+    }
+
+    @Override
+    public void onSessionEnded(final SessionEndReason reason)
+    {
+        ends.add(reason);
     }
 
     private ExchangeClient connect(final String response)
@@ -86,7 +94,10 @@ class SbeKeyTest extends NoOpListener
         bid(client, 1001, "late");
         SbeRecoveryTest.pollUntil(client, () -> !client.isConnected());
         System.out.println("the session ended after " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
+        SbeRecoveryTest.pollUntil(client, client::isRevoked);
+        assertEquals(List.of(SessionEndReason.CLOSED_BY_EXCHANGE, SessionEndReason.KEY_REVOKED), ends);
         assertNoLogon(key);
+        ends.clear();
     }
 
     @Test

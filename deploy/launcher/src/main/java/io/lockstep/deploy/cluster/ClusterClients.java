@@ -94,6 +94,8 @@ public final class ClusterClients
             final ExchangeClient.Context context = new ExchangeClient.Context()
                 .ingressEndpoints(ingress)
                 .egressChannel("aeron:udp?endpoint=" + egressHost + ":0|term-length=1m")
+                // The client retries, and the command reports what finally fails.
+                .errorHandler((error) -> {})
                 .aeronDirectoryName(aeronDir.toString())
                 .keyFile(keyFile)
                 .connectTimeoutNs(TIMEOUT_NS)

@@ -81,6 +81,8 @@ final class ReportFollower extends NoOpListener implements AutoCloseable
             final ExchangeClient.Context context = new ExchangeClient.Context()
                 .ingressEndpoints(endpoints.nodes().clusterIngress())
                 .egressChannel("aeron:udp?endpoint=" + endpoints.nodes().clientHost() + ":0|term-length=1m")
+                // The faults are deliberate.
+                .errorHandler((error) -> {})
                 .keyFile(endpoints.followerKeyFile()).connectTimeoutNs(0).recoveryTimeoutNs(RECOVERY_TIMEOUT_NS)
                 .listener(this);
             lastSeqs.forEach(context::followAccount);

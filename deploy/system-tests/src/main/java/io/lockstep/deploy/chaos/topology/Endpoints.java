@@ -101,6 +101,8 @@ public record Endpoints(
             .ingressEndpoints(nodes.clusterIngress())
             .egressChannel("aeron:udp?endpoint=" + nodes.clientHost() + ":0|term-length=1m")
             .aeronDirectoryName(aeronDir.toString())
+            // The faults are deliberate.
+            .errorHandler((error) -> {})
             .batchThreshold(0)
             .keyFile(gatewayKeyFile());
     }

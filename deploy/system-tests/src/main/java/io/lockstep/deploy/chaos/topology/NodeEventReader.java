@@ -41,6 +41,8 @@ public final class NodeEventReader
         try (EventTail tail = EventTail.launch(new EventTail.Context()
             .archives(archives)
             .responseHost(endpoints.nodes().clientHost())
+            // The faults are deliberate.
+            .errorHandler((error) -> {})
             .keyFile(endpoints.gatewayKeyFile())
             .checkpoint(checkpoint)
             .chainId(endpoints.chainId())
