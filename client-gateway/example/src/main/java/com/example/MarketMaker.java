@@ -8,13 +8,16 @@ import io.lockstep.client.feed.Book;
 import io.lockstep.client.feed.BookKeeper;
 import io.lockstep.client.feed.BookLevel;
 import io.lockstep.client.feed.FeedListener;
+import io.lockstep.sbe.client.AssetReportDecoder;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.QuoteReportDecoder;
+import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ExecType;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.OrderStatus;
+import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 
 import java.math.BigDecimal;
@@ -24,8 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Quotes three ticks on each side of the middle of a book. It withdraws its quotes while the book is stale, after a
- * reject, and when it is stopped. It shows the API, and is no strategy: only its balances limit its position.
+ * Quotes three ticks on each side of the middle of a book. It withdraws its quotes while the book is stale or reports
+ * are missing, after a reject, and when it is stopped. The exchange cancels them if it dies, or if they trade too fast.
+ * Its position is its balance of the base asset, so a restart needs no state. It shows the API, and is no strategy.
  */
 public final class MarketMaker implements FeedListener, ExchangeListener
 {
@@ -34,6 +38,7 @@ public final class MarketMaker implements FeedListener, ExchangeListener
     /** What the exchange holds is not known, so the next request is sent in any case. */
     private static final long UNKNOWN = -1;
     private static final long PAUSE_AFTER_REJECT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PROTECTION_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long STOP_TIMEOUT_S = 10;
 
     private final QuoteRequest quotes = new QuoteRequest();
@@ -43,6 +48,11 @@ public final class MarketMaker implements FeedListener, ExchangeListener
     private Book book;
     private long quotedMiddle = UNKNOWN;
     private long resumeTimeNs = System.nanoTime();
+    private ExchangeClient client;
+    private int baseScale = -1;
+    private boolean isProtected;
+    private boolean isPositionKnown;
+    private boolean isRecovering;
     private volatile boolean isStopping;
 
     private MarketMaker(final long accountId, final String symbol, final long quantity)
@@ -70,11 +80,10 @@ public final class MarketMaker implements FeedListener, ExchangeListener
         try (ExchangeClient client = ExchangeClient.connect(new ExchangeClient.Context()
             .ingressEndpoints(args[1])
             .keyFile(Path.of(args[2]))
-            .errorHandler(System.err::println)
+            .cancelOnDisconnect(true)
             .listener(maker));
             FeedReader feed = FeedReader.launch(new FeedReader.Context()
                 .feeds(args[0])
-                .errorHandler(System.err::println)
                 .listener(maker)))
         {
             System.out.println("waiting for the feeds at " + args[0]);
@@ -86,21 +95,49 @@ public final class MarketMaker implements FeedListener, ExchangeListener
         }
     }
 
-    private void run(final FeedReader feed, final ExchangeClient client)
+    private void run(final FeedReader feed, final ExchangeClient connected)
     {
+        client = connected;
         keeper = feed.keeper();
-        while (!isStopping || null != book && (NO_QUOTES != quotedMiddle || client.inFlight() > 0))
+        while (!client.isRevoked() &&
+            (!isStopping || null != book && (NO_QUOTES != quotedMiddle || client.inFlight() > 0)))
         {
             final int workCount = feed.poll() + client.poll();
             // With one request at a time, a fast market cannot queue up old prices.
-            if (null != book && 0 == client.inFlight())
+            if (null != book && isRecovering)
             {
-                quote(client, middle());
+                quote(NO_QUOTES);
+            }
+            else if (null != book && 0 == client.inFlight())
+            {
+                sendNext();
             }
             if (0 == workCount)
             {
                 LockSupport.parkNanos(50_000);
             }
+        }
+    }
+
+    private void sendNext()
+    {
+        final long middle = middle();
+        if (NO_QUOTES != middle && baseScale < 0)
+        {
+            client.queryAsset(book.definition().baseAssetId());
+        }
+        else if (NO_QUOTES != middle && !isPositionKnown)
+        {
+            client.queryBalances(quotes.accountId());
+        }
+        else if (NO_QUOTES != middle && !isProtected)
+        {
+            isProtected = client.setMakerProtection(
+                quotes.accountId(), book.instrumentId(), LEVELS * quantity, PROTECTION_INTERVAL_NS) >= 0;
+        }
+        else
+        {
+            quote(middle);
         }
     }
 
@@ -119,7 +156,7 @@ public final class MarketMaker implements FeedListener, ExchangeListener
         return (bid.price() + ask.price()) / 2 / tick * tick;
     }
 
-    private void quote(final ExchangeClient client, final long middle)
+    private void quote(final long middle)
     {
         if (middle == quotedMiddle)
         {
@@ -181,16 +218,24 @@ public final class MarketMaker implements FeedListener, ExchangeListener
         if (ExecType.TRADE == report.execType() && null != book && book.instrumentId() == report.instrumentId())
         {
             System.out.println("fill: " + report.side() + " " + describe(report.lastQuantity(), report.lastPrice()));
-            if (OrderStatus.FILLED == report.orderStatus())
-            {
-                quotedMiddle = UNKNOWN;
-            }
+            isPositionKnown = false;
+        }
+        if (OrderStatus.FILLED == report.orderStatus() ||
+            ExecType.CANCELED == report.execType() && 0 == client.inFlight())
+        {
+            quotedMiddle = UNKNOWN;
         }
     }
 
     @Override
     public void onCommandResult(final CommandResultDecoder result)
     {
+        if (RejectCode.NONE == result.code())
+        {
+            return;
+        }
+        // Setting the protection again resets one that has tripped.
+        isProtected = false;
         // A reject leaves the old quotes in the book, so the pause withdraws them.
         System.out.println("rejected: " + result.code());
         isStopping |= NO_QUOTES == quotedMiddle;
@@ -201,19 +246,47 @@ public final class MarketMaker implements FeedListener, ExchangeListener
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
         quotedMiddle = UNKNOWN;
+        isProtected = false;
     }
 
     @Override
     public void onConnected(final int leaderMemberId)
     {
-        // Reports of fills may have been lost.
+        // The end of a session cancels its quotes, and fills may have been missed.
         quotedMiddle = UNKNOWN;
+        isPositionKnown = false;
+    }
+
+    @Override
+    public void onRecoveryStarted(final long accountId, final long lastAccountSeq)
+    {
+        isRecovering = true;
+    }
+
+    @Override
+    public void onRecoveryEnded()
+    {
+        isRecovering = false;
+    }
+
+    @Override
+    public void onAssetReport(final AssetReportDecoder report)
+    {
+        baseScale = report.scale();
     }
 
     @Override
     public void onBalanceReport(final BalanceReportDecoder report)
     {
-        // Answers queryBalances, which this program does not send.
+        isPositionKnown = Bool.TRUE == report.lastOfCommand();
+        for (final BalanceReportDecoder.BalancesDecoder balance : report.balances())
+        {
+            if (book.definition().baseAssetId() == balance.assetId())
+            {
+                final long total = balance.available() + balance.held();
+                System.out.println("position: " + BigDecimal.valueOf(total, baseScale).toPlainString());
+            }
+        }
     }
 
     private String describe(final long quantity, final long price)

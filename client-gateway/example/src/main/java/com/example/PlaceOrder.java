@@ -33,7 +33,8 @@ public final class PlaceOrder implements ExchangeListener
                 .side(Side.BUY)
                 .price(5_000_000)   // 50,000.00: the instrument's price scale is 2
                 .quantity(10_000)   // 0.010000: its quantity scale is 6
-                .clientOrderId("buy-" + System.currentTimeMillis());
+                .clientOrderId("buy-" + System.currentTimeMillis())
+                .requestTimeNs(client.nextRequestTimeNs());   // makes a retry of this request safe
 
             while (client.newOrder(order) < 0)
             {
@@ -64,7 +65,7 @@ public final class PlaceOrder implements ExchangeListener
     @Override
     public void onOutcomeUnknown(final long correlationId, final int templateId)
     {
-        System.out.println("no response: the order may have been placed; resend it with the same clientOrderId");
+        System.out.println("no response: the order may have been placed; send the same request again");
         isDone = true;
     }
 

@@ -99,6 +99,17 @@ class ExampleProjectIT
     }
 
     @Test
+    void shouldRunTheProgramOfTheReadme() throws Exception
+    {
+        try (Program program = ExampleProject.start(ExampleProject.OPTIONS, "com.example.MarketBuy",
+            cluster.ingressEndpoints(), keyFile(TestPrincipals.TRADER_1002)))
+        {
+            assertEquals(0, program.awaitExit(), program::output);
+            assertTrue(program.output().contains(" is EXPIRED"), () -> "the book is empty: " + program.output());
+        }
+    }
+
+    @Test
     void shouldNameTheMissingOption() throws Exception
     {
         try (Program program = ExampleProject.start(

@@ -45,9 +45,11 @@ class MarketMakerTest
 
             script.add(Side.BUY, MIDDLE - 10, 1).add(Side.SELL, MIDDLE + 10, 2).command();
             awaitLine("SELL 2 at 5000010, orders: 1, first: 2", serve);
+            awaitLine("position: 10000.00000000", serve);
             awaitLine("quoting 6 levels", serve);
             trading.limit(1002, Side.BUY, MIDDLE + 1, QUANTITY, "take-1");
             awaitLine("fill: SELL 10000 at 5000001", serve);
+            awaitLine("position: 9999.99000000", serve);
             awaitLine("quoting 6 levels", serve);
 
             feed.send(script.add(Side.SELL, MIDDLE - 2, 1).command());
