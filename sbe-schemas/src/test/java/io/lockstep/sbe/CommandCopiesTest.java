@@ -32,7 +32,7 @@ class CommandCopiesTest
         "ReplaceOrder", "AmendOrderQuantity", "MoveOrder", "Withdraw", "HoldWithdrawal", "Transfer", "AdjustBalance",
         "UpdateAccount", "CreateInstrument", "ReplaceQuotes", "CompleteWithdrawal", "Deposit", "StandbyAck");
 
-    private static final Set<String> COMMON_FIELDS = Set.of("correlationId", "accountId");
+    private static final Set<String> COMMON_FIELDS = Set.of("correlationId", "accountId", "assetId");
 
     private record Command(String name, int templateId, Set<String> fields)
     {
