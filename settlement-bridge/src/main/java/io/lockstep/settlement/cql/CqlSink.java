@@ -75,6 +75,7 @@ public final class CqlSink implements EventSink
     private final TradeRowBuilder trades;
     private final TradePriorityGate priority = new TradePriorityGate(System::nanoTime);
     private UndoBarrier barrier;
+    private UndoLock undoLock;
     private EventFeed feed;
     private CqlSession session;
     private StatementRunner runner;
@@ -189,6 +190,9 @@ public final class CqlSink implements EventSink
         LOG.info("sink {} is connected to {}", name(), status.product());
         CqlSchema.apply(session, configuration);
         statements = new RowStatementBinder(session, configuration);
+        undoLock = new UndoLock(new CqlLeaseTable(session, configuration.cqlKeyspace()), System::nanoTime);
+        // Without this check, each attempt would take the lease for which the undo waits.
+        undoLock.requireNoUndo();
         return tryAcquireLease();
     }
 
@@ -280,6 +284,7 @@ public final class CqlSink implements EventSink
         final String name = nodes.current().name();
         // After the progress, because an undo stores its fork before it moves the positions.
         statements.stampedBy(CqlSchema.timestamps(session, configuration.cqlKeyspace()));
+        undoLock.requireNoUndo();
         synced = progress.onDisk();
         storedSyncedSeq = synced.eventSeq();
         appended = new Mark(progress.trades(store.tradesId(), name), 0);
@@ -602,7 +607,7 @@ public final class CqlSink implements EventSink
         barrier.awaitClosed();
         try (CqlSession own = CqlSessions.open(configuration))
         {
-            new CqlUndoer(own, configuration, status, watchers.apply(own), fork).run(feed, next);
+            new CqlUndoer(own, configuration, status, watchers.apply(own), fork).run(owner, feed, next);
         }
     }
 
@@ -634,6 +639,7 @@ public final class CqlSink implements EventSink
         try
         {
             fence.renew();
+            undoLock.poll();
             main.requireSound();
             runner.await();
             final NodeWatcher.Nodes now = nodes.poll();

@@ -40,12 +40,13 @@ import java.util.stream.Stream;
 /**
  * Undoes a lost history in all shards of the CQL store. It completes the store up to the fork, has a {@link RowUndoer}
  * change the rows, waits for their fsync, and then moves the positions to the fork, in one logged batch for each shard.
- * Until the last of them, the positions keep every writer out, and the undo can be repeated. Single-threaded.
+ * Until the last of them, an {@link UndoLock} keeps every writer out, and the undo can be repeated. Single-threaded.
  */
 final class CqlUndoer implements RowUndoer.Target
 {
     private static final long EVENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_MS = 100;
+    private static final long WRITER_POLL_MS = 500;
 
     private final CqlSession session;
     private final SettlementConfiguration configuration;
@@ -78,13 +79,36 @@ final class CqlUndoer implements RowUndoer.Target
         runner = new StatementRunner(session, status, configuration.cqlMaxInFlight(), nodes::poll);
     }
 
-    void run(final EventFeed feed, final SettlementEvent next) throws Exception
+    /** @param owner this bridge's name as a lease holder. Its own shards must be closed. */
+    void run(final String owner, final EventFeed feed, final SettlementEvent next) throws Exception
     {
-        final long furthestSeq = StoreProgress.furthest(session, keyspace).eventSeq();
-        if (0 == furthestSeq || !CqlSchema.exists(session, configuration))
+        if (0 == StoreProgress.furthest(session, keyspace).eventSeq() || !CqlSchema.exists(session, configuration))
         {
             throw new UndoRejectedException("the store is empty, or lacks a table");
         }
+        final CqlLeaseTable leases = new CqlLeaseTable(session, keyspace);
+        final UndoLock lock = new UndoLock(leases, System::nanoTime);
+        lock.acquire(owner);
+        for (String writer; null != (writer = lock.findWriter(leases.peekAll().keySet())); )
+        {
+            status.retrying("undoing: waiting for " + writer + " to stop writing; stop it if it is of release 0.7.0");
+            TimeUnit.MILLISECONDS.sleep(WRITER_POLL_MS);
+        }
+        try
+        {
+            undo(feed, next);
+        }
+        catch (final UndoRejectedException ex)
+        {
+            lock.release();
+            throw ex;
+        }
+        lock.release();
+    }
+
+    private void undo(final EventFeed feed, final SettlementEvent next) throws Exception
+    {
+        final long furthestSeq = StoreProgress.furthest(session, keyspace).eventSeq();
         final WriteTimestamps timestamps = CqlSchema.timestamps(session, keyspace);
         final ShardStore store = new ShardStore("cql", session, configuration, KeyRange.ALL,
             new RowStatementBinder(session, configuration).stampedBy(timestamps), nodes, feed);

@@ -34,7 +34,7 @@ final class CqlWriterLease
     private static final long REJECTED = -1;
     static final String NO_OWNER = "nobody";
     /** Key suffix of the row in which a shard's preferred bridge requests it back. */
-    private static final String ASKED = " asked";
+    static final String ASKED = " asked";
 
     private final String id;
     private final String owner;

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
@@ -164,6 +166,50 @@ class CqlUndoTest
             write(sink(configuration, new KeyRange(number, 3)), history.kept(), history.sharedSeq());
         }
         assertVerified(configuration, history.kept());
+    }
+
+    @Test
+    void shouldKeepAnotherBridgeOutUntilTheUndoHasEnded() throws Exception
+    {
+        final ForkedHistory history = ForkedHistory.random(7, 300, 200);
+        final SettlementConfiguration configuration = configuration("wide");
+        write(sink(configuration), history.lost(), 0);
+        final FutureTask<Void> undo = new FutureTask<>(() ->
+        {
+            sink(configuration, new ListedEvents(history.kept())).undo(history.fork(), history.next());
+
+            return null;
+        });
+
+        try (CqlSink other = new CqlSink(configuration, new SinkStatus(), "other");
+            CqlSink late = new CqlSink(configuration, new SinkStatus(), "late"))
+        {
+            assertEquals(history.lost().size(), other.open().eventSeq());
+            new Thread(undo).start();
+            Await.until("the other bridge to notice the undo", () -> isBarred(other::check));
+            assertTrue(isBarred(late::open));
+            assertEquals(history.lost().size(), other.furthest().eventSeq(), "the undo waits for the lease");
+        }
+        undo.get();
+
+        write(new CqlSink(configuration, new SinkStatus(), "other"), history.kept(), history.sharedSeq());
+        assertVerified(configuration, history.kept());
+    }
+
+    private static boolean isBarred(final Callable<?> step)
+    {
+        try
+        {
+            step.call();
+
+            return false;
+        }
+        catch (final Exception ex)
+        {
+            assertTrue(ex.getMessage().startsWith("waiting for test, which undoes"), ex::toString);
+
+            return true;
+        }
     }
 
     @Test

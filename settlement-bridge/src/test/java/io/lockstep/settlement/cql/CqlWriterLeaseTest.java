@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -278,5 +279,46 @@ class CqlWriterLeaseTest
         run(60, bridges.toArray(new Bridge[0]));
         assertEquals(1, bridges.stream().filter((bridge) -> bridge.isWriter).count(), "seed " + seed);
         assertTrue(bridges.stream().anyMatch((bridge) -> bridge.isWriter && bridge.isOwn), "seed " + seed);
+    }
+
+    @Test
+    void shouldBeginAnUndoOnlyAfterTheLeasesOfOtherBridgesHaveEnded()
+    {
+        final Bridge other = new Bridge("b", true);
+        other.step();
+        rows.writers.put("orders", new LeaseTable.Writer(3, "crashed"));
+        rows.writers.put("ledger", new LeaseTable.Writer(3, "a"));
+        final UndoLock lock = new UndoLock(rows, () -> nowNs);
+        lock.acquire("a");
+
+        for (int second = 0; second < 20; second++)
+        {
+            assertNotNull(lock.findWriter(rows.writers.keySet()));
+            nowNs += STEP_NS;
+            other.step();
+        }
+        assertEquals("b", lock.findWriter(rows.writers.keySet()));
+        other.fence.release();
+
+        assertNull(lock.findWriter(rows.writers.keySet()));
+    }
+
+    @Test
+    void shouldRejectAPositionThatWasReadBeforeOrDuringAnUndo()
+    {
+        final UndoLock before = new UndoLock(rows, () -> nowNs);
+        before.requireNoUndo();
+        new UndoLock(rows, () -> nowNs).acquire("crashed");
+        final UndoLock during = new UndoLock(rows, () -> nowNs);
+        assertThrows(IllegalStateException.class, before::poll);
+        assertThrows(IllegalStateException.class, during::requireNoUndo);
+
+        final UndoLock repeated = new UndoLock(rows, () -> nowNs);
+        repeated.acquire("a");
+        final UndoLock late = new UndoLock(rows, () -> nowNs);
+        repeated.release();
+
+        List.of(before, during, late).forEach((it) -> assertThrows(IllegalStateException.class, it::requireNoUndo));
+        new UndoLock(rows, () -> nowNs).requireNoUndo();
     }
 }
