@@ -118,6 +118,12 @@ final class RowPresencePolicy
         return RESTORED_AT_FORK.contains(row.table()) && forkSeqs.contains(storedSeq) && row.lastSeq() < storedSeq;
     }
 
+    /** An undo may restore a client order id from any earlier range, so the row's number does not tell its span. */
+    boolean isRestoredClientId(final Table table, final long storedSeq)
+    {
+        return Table.ORDERS_BY_CLIENT_ID == table && forkSeqs.contains(storedSeq);
+    }
+
     boolean expires(final Table table)
     {
         return 0 != retentionMs.getOrDefault(table.kind(), 0L);

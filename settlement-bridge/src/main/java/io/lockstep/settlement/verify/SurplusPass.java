@@ -112,7 +112,8 @@ final class SurplusPass
         else if (null == model.tables().find(table, keyHash))
         {
             final long rowSeq = row.number(TableCheck.lastSeqColumn(table, row));
-            if (Fields.MISSING != rowSeq || !TableCheck.mayLoseSeq(table, scope))
+            if (Fields.MISSING == rowSeq ?
+                !TableCheck.mayLoseSeq(table, scope) : !scope.isRestoredClientId(table, rowSeq))
             {
                 count(table, key, rowSeq, keyHash);
             }

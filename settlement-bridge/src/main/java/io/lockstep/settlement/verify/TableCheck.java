@@ -18,6 +18,7 @@ final class TableCheck
 {
     private static final String NEWER = "changed since";
     private static final String UNDEFINED = "incomplete by retention or upgrade";
+    private static final String RESTORED = "restored by an undo";
     /** This many missing and surplus rows are paired to find the key column that differs. */
     private static final int MAX_PAIRED = 100;
     static final Set<Table> MUTABLE = Set.of(Table.INSTRUMENTS, Table.ACCOUNTS, Table.FEES, Table.BALANCES,
@@ -132,6 +133,10 @@ final class TableCheck
             check.tally(NEWER, 1);
             unlessLater.compare(() -> name(cells), lastSeqColumn, rowSeq, expected.get(lastSeqColumn));
         }
+        else if (scope.isRestored(expected, rowSeq) && mayNameEarlierOrder(row, expected))
+        {
+            check.tally(RESTORED, 1);
+        }
         else if (scope.isComparable(expected))
         {
             compare(cells, expected, scope.isRestored(expected, rowSeq));
@@ -149,7 +154,7 @@ final class TableCheck
         {
             final String column = table.columns().get(i);
             final Object wanted = expected.cells()[i];
-            final boolean isOfFork = isRestored && isSetByUndo(column);
+            final boolean isOfFork = isRestored && ("event_seq".equals(column) || column.startsWith("updated_at"));
             if (!isOfFork && !Objects.equals(cells[i], wanted) && !(null == cells[i] ?
                 scope.mayLack(expected, column) : null == wanted && isReleasedNull(column, cells[i])))
             {
@@ -158,11 +163,31 @@ final class TableCheck
         }
     }
 
-    /** An undo gives a client order id to the last order that closed with it, although a renamed one had it later. */
-    private boolean isSetByUndo(final String column)
+    /**
+     * An undo gives a client order id to the last order that closed with it, although a renamed one had it later. That
+     * order may have closed before this range, and is then unknown.
+     */
+    private boolean mayNameEarlierOrder(final Fields row, final ExpectedRow expected)
     {
-        return "event_seq".equals(column) || column.startsWith("updated_at") ||
-            Table.ORDERS_BY_CLIENT_ID == table && "order_id".equals(column);
+        if (Table.ORDERS_BY_CLIENT_ID != table || row.number("order_id") == expected.number("order_id"))
+        {
+            return false;
+        }
+        final ExpectedRow named = order(row.number("order_id"));
+
+        return !hasKey(order(expected.number("order_id")), expected) &&
+            (null == named ? stream.firstSeq() > 1 : hasKey(named, expected));
+    }
+
+    private ExpectedRow order(final long orderId)
+    {
+        return model.tables().find(Table.ORDERS, CellCodec.hash(new Object[] {CellCodec.normalise(orderId)}, 1));
+    }
+
+    private boolean hasKey(final ExpectedRow order, final ExpectedRow index)
+    {
+        return null != order && table.columns().subList(0, table.primaryKeyColumns()).stream()
+            .allMatch((column) -> Objects.equals(order.get(column), index.get(column)));
     }
 
     /**
@@ -179,6 +204,10 @@ final class TableCheck
         if (rowSeq > stream.size() || Table.FILLED_BUCKETS == table && model.mayBeFilledLater(row))
         {
             failSurplus(unlessLater, surplusUnlessLater, cells);
+        }
+        else if (stream.firstSeq() > 1 && scope.isRestoredClientId(table, rowSeq))
+        {
+            check.tally(RESTORED, 1);
         }
         else if (ExpectedTables.isHistory(table) && digestSeq(rowSeq) >= 1 && digestSeq(rowSeq) < stream.firstSeq())
         {

@@ -294,4 +294,36 @@ class TableVerificationTest
         assertEquals(new BigInteger("18446744073709551614"), unpacked.get("quantity"));
         assertEquals(-Long.MAX_VALUE, unpacked.get("quote_amount"));
     }
+
+    @Test
+    void shouldAcceptAnotherOwnerOfARestoredClientOrderIdOnlyIfItsLastOneWasRenamed()
+    {
+        final long earlierOrderId = stream.order(ALICE, Side.BUY, 5_000_000, 10);
+        final long laterOrderId = stream.order(ALICE, Side.BUY, 5_000_000, 10);
+        WorkingOrders.rename(stream, earlierOrderId, "shared");
+        WorkingOrders.rename(stream, laterOrderId, "shared");
+        WorkingOrders.rename(stream, laterOrderId, "moved on");
+
+        for (final long orderId : List.of(earlierOrderId, laterOrderId))
+        {
+            restoreClientId("shared", orderId);
+            system.expectOnly();
+        }
+        for (final Map.Entry<String, Long> wrong : List.of(Map.entry("shared", renamedOrderId),
+            Map.entry("shared", Long.MAX_VALUE), Map.entry("renamed", earlierOrderId)))
+        {
+            restoreClientId(wrong.getKey(), wrong.getValue());
+            assertEquals(
+                Set.of("cql orders_by_client_id"), VerifiedStream.of(stream.events()).failed(tables).keySet());
+        }
+    }
+
+    private void restoreClientId(final String clientOrderId, final long orderId)
+    {
+        use();
+        final long forkSeq = stream.events().size();
+        tables.add("schema_version", Map.of("id", "fork " + forkSeq + " 1 1 1", "version", CqlSchema.VERSION));
+        tables.row("orders_by_client_id", "client_order_id", clientOrderId)
+            .putAll(Map.of("order_id", orderId, "event_seq", forkSeq));
+    }
 }
