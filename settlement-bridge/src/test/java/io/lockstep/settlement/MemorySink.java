@@ -144,6 +144,12 @@ final class MemorySink implements EventSink
     }
 
     @Override
+    public void cutRecentBackTo(final SinkPosition fork)
+    {
+        recent = fork;
+    }
+
+    @Override
     public void wipeToRecent()
     {
         wipe("");

@@ -6,6 +6,7 @@ import io.lockstep.client.TailHaltedException;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.event.EventHeaderEncoder;
 import io.lockstep.settlement.journal.EventJournal;
+import io.lockstep.settlement.sink.Fork;
 import io.lockstep.settlement.sink.SinkCommands;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkRunner;
@@ -53,6 +54,7 @@ class SinkRunnerTest
     private final MemorySink second = new MemorySink("second");
     private final List<SinkPosition> recordedLosses = new CopyOnWriteArrayList<>();
     private volatile boolean isFirstEventDeleted;
+    private volatile Fork fork;
     /** A tail that resumes gets no event, and no error either. */
     private volatile boolean isTailStalled;
     /** The first event of a changed archive file, or 0. */
@@ -99,7 +101,8 @@ class SinkRunnerTest
         for (final MemorySink sink : List.of(first, second))
         {
             final SinkRunner runner = new SinkRunner(sink, sink.status, journal, this::openRecording,
-                orders(sink), tail::journalDamaged, MAX_EVENTS).recordedLosses(recordedLosses::contains);
+                orders(sink), tail::journalDamaged, MAX_EVENTS).recordedLosses(recordedLosses::contains)
+                .recordedForks(() -> fork);
             runner.start();
             running.add(runner);
         }
@@ -394,6 +397,20 @@ class SinkRunnerTest
 
         first.recent = SinkPosition.after(cluster.get(199));
         orders(first).issue(SinkCommands.Command.REBUILD, SinkCommands.RECENT);
+        await().atMost(20, TimeUnit.SECONDS).until(() -> hashes(cluster.subList(200, 300)).equals(hashes(first.held)));
+    }
+
+    @Test
+    void shouldRebuildFromTheForkIfTheRecentEventIsLost()
+    {
+        cluster.addAll(EventStreamFixture.random(21, 300).events().subList(0, 300));
+        first.recent = SinkPosition.after(EventStreamFixture.random(22, 300).events().get(249));
+        fork = new Fork(SinkPosition.after(cluster.get(199)), 0, 0, first.recent::equals, null, null);
+        start();
+        awaitEvent(first, 300);
+
+        orders(first).issue(SinkCommands.Command.REBUILD, SinkCommands.RECENT);
+
         await().atMost(20, TimeUnit.SECONDS).until(() -> hashes(cluster.subList(200, 300)).equals(hashes(first.held)));
     }
 

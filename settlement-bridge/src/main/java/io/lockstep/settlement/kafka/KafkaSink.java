@@ -221,6 +221,12 @@ public final class KafkaSink implements EventSink
         return null == seed ? SinkPosition.EMPTY : seed.start();
     }
 
+    @Override
+    public void cutRecentBackTo(final SinkPosition fork)
+    {
+        recentSeeds.cutBackTo(fork);
+    }
+
     /** Only this bridge has the seed. So it takes the lease first, and keeps it until it is opened again. */
     @Override
     public void wipeToRecent() throws Exception

@@ -163,6 +163,11 @@ public interface EventSink extends AutoCloseable
         return SinkPosition.EMPTY;
     }
 
+    /** Moves {@link #recentPosition} back to the last event that a lost history shares, if it lies beyond that. */
+    default void cutRecentBackTo(final SinkPosition fork)
+    {
+    }
+
     /**
      * As {@link #wipe}, but the store then begins after {@link #recentPosition}. It is idempotent.
      *

@@ -39,6 +39,12 @@ final class StoreRebuilder
     /** The command stays pending until it is done, so a restart repeats it. */
     void run(final String argument, final Supplier<Fork> forks) throws Exception
     {
+        final SinkPosition recent = sink.recentPosition();
+        final Fork newest = 0 == recent.eventSeq() || SinkCommands.UNDO.equals(argument) ? null : forks.get();
+        if (null != newest && newest.isLost().test(recent))
+        {
+            sink.cutRecentBackTo(newest.shared());
+        }
         if (SinkCommands.RECENT.equals(argument))
         {
             wipeToRecent();
