@@ -41,12 +41,21 @@ final class LossRecorder
     private final List<String> reaches = new ArrayList<>();
     /** The record of an undone restore whose applied corrections no source has; null if there is none. */
     private LossRecord vanished;
+    private long expectedSeq;
 
     LossRecorder(final LossRecords records, final RestoredHistory restored, final LossSources sources)
     {
         this.records = records;
         this.restored = restored;
         this.sources = sources;
+    }
+
+    /** Makes it a gap if no source reaches this event, which the old nodes are known to have had. */
+    LossRecorder expecting(final long lastSeq)
+    {
+        expectedSeq = lastSeq;
+
+        return this;
     }
 
     /**
@@ -65,8 +74,9 @@ final class LossRecorder
         final List<LossRecord> undone = earlier.untouched();
         final List<EventStore> forked = new ArrayList<>(Stream.concat(sources.stores().stream(), undone.stream())
             .filter(this::hasNews).toList());
-        forked.addAll(sources.fileStores(restored.chainId()).stream()
-            .filter((chain) -> hasNews(chain) && isLinked(chain, forked)).toList());
+        final List<FileStore> files = sources.fileStores(restored.chainId());
+        forked.addAll(files.stream().filter((chain) -> hasNews(chain) && isLinked(chain, forked)).toList());
+        requireExpected(statedSharedSeq, files);
         TableStore tables = sources.tables();
         tables = null != tables && isForked("the CQL store", tables.last()) ? tables : null;
         vanished = earlier.vanished(Stream.concat(
@@ -106,6 +116,20 @@ final class LossRecorder
             new CorrectionLog(record).supersede();
         }
         return made;
+    }
+
+    /** The archive does not count, because it also keeps the histories that earlier restores have lost. */
+    private void requireExpected(final long statedSharedSeq, final List<FileStore> files)
+    {
+        final long reachedSeq =
+            Stream.concat(sources.stores().stream(), files.stream().filter(NodeDiskStore.class::isInstance))
+            .map(EventStore::last).filter((last) -> restored.chainId() == last.chainId())
+            .mapToLong(SinkPosition::eventSeq).reduce(Math.max(0, statedSharedSeq), Math::max);
+        if (reachedSeq < expectedSeq)
+        {
+            sources.onUnknown("events " + new EventRange(reachedSeq + 1, expectedSeq) + ": the old nodes had them, " +
+                "but no source does; run loss record --old-data with a newer copy of an old node's data");
+        }
     }
 
     /** Returns why the cluster is not the one that the records describe; empty if it is. */

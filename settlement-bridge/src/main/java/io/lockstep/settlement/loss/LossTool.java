@@ -127,6 +127,7 @@ public final class LossTool
         @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
         @Parameters(index = "1..*", hidden = true) final List<String> surplus,
         @Option(names = "--shared-seq", paramLabel = "N") final Long sharedSeq,
+        @Option(names = "--last-seq", paramLabel = "N", defaultValue = "0") final long lastSeq,
         @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive")
         final String wanted,
         @Option(names = "--journal", paramLabel = "DIR,...", defaultValue = "") final String others,
@@ -158,7 +159,7 @@ public final class LossTool
             {
                 sources.openArchive(configuration.eventArchive());
             }
-            record(sources, null == sharedSeq ? LossRecorder.UNKNOWN : sharedSeq);
+            record(sources, null == sharedSeq ? LossRecorder.UNKNOWN : sharedSeq, lastSeq);
         }
         status(LossRecorder.UNKNOWN);
         final List<LossRecord> all = records.all();
@@ -166,13 +167,13 @@ public final class LossTool
         return 0;
     }
 
-    private void record(final LossSources sources, final long sharedSeq) throws IOException
+    private void record(final LossSources sources, final long sharedSeq, final long lastSeq) throws IOException
     {
         try (ClusterHistorySource cluster = new ClusterHistorySource(configuration);
             RestoredHistory restored = RestoredHistory.read(
                 records.directory(), cluster, LossRecorder.UNKNOWN == sharedSeq ? Long.MAX_VALUE : sharedSeq))
         {
-            final LossRecorder recorder = new LossRecorder(records, restored, sources);
+            final LossRecorder recorder = new LossRecorder(records, restored, sources).expecting(lastSeq);
             final List<LossRecord> made = recorder.record(sharedSeq);
             for (final LossRecord record : made)
             {

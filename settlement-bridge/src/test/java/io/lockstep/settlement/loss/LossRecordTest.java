@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -106,6 +107,23 @@ class LossRecordTest
         assertTrue(read(record, "record.properties").contains("complete=false"));
         assertTrue(restore.records.covers(SinkPosition.after(restore.lost.get(restore.sharedSeq + 200))));
         assertFalse(restore.records.covers(SinkPosition.after(restore.lost.get(restore.sharedSeq + 50))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldHaveAGapIfNoSourceReachesTheOldNodesLastEvent(final int missingCount) throws IOException
+    {
+        final int lastSeq = restore.lost.size();
+        try (LossSources sources = new LossSources();
+            RestoredHistory history = restore.history())
+        {
+            sources.add(restore.store(1, lastSeq - missingCount));
+            final LossRecord record =
+                new LossRecorder(restore.records, history, sources).expecting(lastSeq).record(restore.sharedSeq).get(0);
+
+            assertEquals(0 == missingCount, record.isComplete());
+            assertEquals(1 == missingCount, read(record, "README.txt").contains("the old nodes had them"));
+        }
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class HostRestorer
     private static final String SOURCE = "source";
     private static final String PREPARED = "prepared";
     private static final String STARTED = "started";
+    private static final String LAST_SEQ = "last.seq.";
     private static final String LOCKSTEP = "/usr/bin/lockstep";
     private static final String SYSTEMCTL = "systemctl";
 
@@ -337,10 +338,14 @@ public final class HostRestorer
         {
             if (!others.isRunning(id))
             {
-                others.awaitJournal(own.get(Role.BRIDGE),
+                final long lastSeq = others.awaitJournal(own.get(Role.BRIDGE),
                     Optional.ofNullable(folder).flatMap(RestoreManifest::read)
                     .map(RestoreManifest::lastCommonEventSeq).orElse(0L),
                     own.get(Role.NODE), !oldData.isEmpty());
+                if (0 != lastSeq)
+                {
+                    note(LAST_SEQ + id, Long.toString(lastSeq));
+                }
             }
         }
 
@@ -404,7 +409,8 @@ public final class HostRestorer
         private void install(final Role role, final Stream<Path> sources)
         {
             asService(Stream.concat(
-                Stream.of(LOCKSTEP, "restore", folder, "--" + role.word(), role.settingsFile(), "--no-advice"),
+                Stream.of(LOCKSTEP, "restore", folder, "--" + role.word(), role.settingsFile(), "--no-advice",
+                "--last-seq=" + state.getOrDefault(LAST_SEQ + id, "0")),
                 sources.map((dir) -> "--old-data=" + dir.toAbsolutePath())).toArray());
         }
     }

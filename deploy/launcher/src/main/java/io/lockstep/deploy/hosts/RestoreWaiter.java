@@ -91,8 +91,9 @@ final class RestoreWaiter
      * @param sharedSeq the backup's last event, or 0 if it is unknown.
      * @param ownNode this host's node, whose old data the record reads; or null.
      * @param hasOldData whether the operator has given the record another node's data.
+     * @return the old nodes' last event if the record must find it in old data, or else 0.
      */
-    void awaitJournal(
+    long awaitJournal(
         final ClusterProcess bridge, final long sharedSeq, final ClusterProcess ownNode, final boolean hasOldData)
     {
         final long last = leaderPosition(NodeStatus::eventSeq);
@@ -103,7 +104,7 @@ final class RestoreWaiter
             if (hasOldData || null != ownNode && poll(ownNode).node().eventSeq() >= last)
             {
                 progress.say("the journal is far behind the backup, so the record reads the old node's data instead");
-                return;
+                return last;
             }
             progress.say("the journal has only " + firstSeq + " of the old nodes' " + last + " events. To save the " +
                 "wait, interrupt this command, and repeat it with --old-data and a copy of an old node's data");
@@ -115,9 +116,11 @@ final class RestoreWaiter
             {
                 progress.say("WARNING: the journal may lack events up to " + last + ". Before you open, run loss " +
                     "record --old-data with a copy of an old node's data");
-                return;
+                break;
             }
         }
+
+        return 0;
     }
 
     void awaitNodes(final String id)

@@ -220,10 +220,11 @@ class HostRestorerTest
             return new SystemStatus.Entry(process.name(), process.host(), 0, 0, "", page, true);
         };
 
-        new RestoreWaiter(all, (asked) -> new SystemStatus(asked.stream().map(pages).toList()),
+        final long expectedSeq = new RestoreWaiter(all, (asked) -> new SystemStatus(asked.stream().map(pages).toList()),
             new Progress(System.out)).awaitJournal(bridge, sharedSeq, node, hasOldData);
 
         assertEquals(isAwaited, journaled.get() >= lastSeq);
+        assertEquals(isAwaited ? 0 : lastSeq, expectedSeq);
     }
 
     private int restore(final boolean isReview)

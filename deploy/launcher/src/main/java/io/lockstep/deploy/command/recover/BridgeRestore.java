@@ -40,11 +40,11 @@ final class BridgeRestore
     /**
      * @param hasStores false if Kafka and the CQL store have never run.
      * @param oldData the data directories of old nodes and standbys.
+     * @param lastSeq an event that a source must reach, or 0.
      */
     static void run(
         final ProcessProperties bridge, final PreparedBackup prepared, final boolean hasStores,
-        final List<Path> oldData,
-        final Progress progress)
+        final List<Path> oldData, final long lastSeq, final Progress progress)
     {
         final RestoreManifest manifest = prepared.manifest();
         final Path journal = bridge.requireOwn(JOURNAL_DIR, bridge.get(JOURNAL_DIR, Rule.path()));
@@ -59,7 +59,8 @@ final class BridgeRestore
         if (!old.isBegun())
         {
             progress.say("recording the changes after event " + manifest.lastCommonEventSeq());
-            final List<String> options = new ArrayList<>(List.of("--shared-seq", "" + manifest.lastCommonEventSeq()));
+            final List<String> options = new ArrayList<>(
+                List.of("--shared-seq", "" + manifest.lastCommonEventSeq(), "--last-seq", "" + lastSeq));
             if (!hasStores)
             {
                 options.addAll(List.of("--sources", "journal,archive"));

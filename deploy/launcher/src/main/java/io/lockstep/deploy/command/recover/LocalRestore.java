@@ -294,7 +294,7 @@ public final class LocalRestore
                 .stream().map((name) -> new SetAsideFolder(instance.data(name), id()).path());
             BridgeRestore.run(
                 new ProcessProperties(new ExchangeParts(sources, instance).writeBridgeConfig()), prepared, hasStores,
-                Stream.concat(oldData.stream(), kept.filter(NodeDataCopier::hasRecordings)).toList(), progress);
+                Stream.concat(oldData.stream(), kept.filter(NodeDataCopier::hasRecordings)).toList(), 0, progress);
             if (!hasStores)
             {
                 progress.say(

@@ -344,7 +344,7 @@ public final class RestoreCommand extends InstanceCommand
             throw new CommandFailure("the running nodes do not have restore " + manifest.id() +
                 "; first run for each: " + step(folder, "--node"));
         }
-        BridgeRestore.run(properties, new PreparedBackup(folder, manifest), true, oldData, progress);
+        BridgeRestore.run(properties, new PreparedBackup(folder, manifest), true, oldData, options.lastSeq, progress);
         options.advise(progress, "Next: run " + LauncherScript.command() + " loss apply" + BRIDGE_FILES +
             ". Then start the bridge, and run for each gateway: " + step(folder, "--gateway"));
     }

@@ -29,6 +29,10 @@ final class RestoreOptions
     private Path eventArchive;
 
     /** Set by the command of a whole host, which takes the next step itself. */
+    /** The old nodes' last event, if the journal was not awaited. */
+    @Option(names = "--last-seq", hidden = true)
+    long lastSeq;
+
     @Option(names = "--no-advice", hidden = true)
     private boolean hasNoAdvice;
 

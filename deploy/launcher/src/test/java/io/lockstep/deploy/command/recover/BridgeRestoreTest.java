@@ -29,7 +29,7 @@ class BridgeRestoreTest
             new ProcessProperties(Files.writeString(dir.resolve("bridge.properties"), "journal.dir=" + journal));
         final Runnable step = () -> BridgeRestore.run(
             bridge, new PreparedBackup(journal, new RestoreManifest("id", "backup", 1, 1, 1, 1)),
-            true, List.of(), new Progress(System.out));
+            true, List.of(), 0, new Progress(System.out));
         Files.createDirectories(journal.resolve("before-id.part"));
         Files.createDirectories(journal.resolve("generation-1"));
         Files.createFile(journal.resolve(HistoryMark.BRIDGE_FILE));
