@@ -44,19 +44,24 @@ public final class ReferenceData
         return instrumentId > 0 && instrumentId < instruments.length ? instruments[instrumentId] : null;
     }
 
-    /** Returns the instrument with this symbol, or else one that differs only in underscores, or null. */
-    public Instrument instrument(final Code16 symbol)
+    /** Returns the instrument with this {@link Code16}, or else one that differs only in underscores, or null. */
+    public Instrument instrumentBySymbol(final long word0, final long word1)
     {
+        if (!Code16.isValid(word0, word1))
+        {
+            return null;
+        }
         Instrument similar = null;
-        for (int instrumentId = 1; instrumentId < instrumentIdLimit() && symbol.isValid(); instrumentId++)
+        for (int instrumentId = 1; instrumentId < instrumentIdLimit(); instrumentId++)
         {
             final Instrument candidate = instrument(instrumentId);
-            if (null != candidate && symbol.equals(candidate.definition().symbol()))
+            final Code16 symbol = null == candidate ? null : candidate.definition().symbol();
+            if (null != symbol && symbol.equalsIgnoringUnderscores(word0, word1))
             {
-                return candidate;
-            }
-            if (null != candidate && symbol.equalsIgnoringUnderscores(candidate.definition().symbol()))
-            {
+                if (word0 == symbol.word0() && word1 == symbol.word1())
+                {
+                    return candidate;
+                }
                 similar = candidate;
             }
         }

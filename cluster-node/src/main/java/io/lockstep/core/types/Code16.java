@@ -35,10 +35,16 @@ public record Code16(long word0, long word1)
     /** Whether this is 1 to 16 of {@code A-Z 0-9 _} followed only by zero bytes. */
     public boolean isValid()
     {
+        return isValid(word0, word1);
+    }
+
+    /** As {@link #isValid()}, for a caller that must not allocate. */
+    public static boolean isValid(final long word0, final long word1)
+    {
         boolean ended = false;
         for (int i = 0; i < MAX_LENGTH; i++)
         {
-            final int character = characterAt(i);
+            final int character = characterAt(word0, word1, i);
             if (character == 0)
             {
                 ended = true;
@@ -54,22 +60,33 @@ public record Code16(long word0, long word1)
     /** Whether two valid symbols are the same in the Binance API, which writes them without underscores. */
     public boolean equalsIgnoringUnderscores(final Code16 other)
     {
-        int own = skipUnderscores(0);
-        int others = other.skipUnderscores(0);
-        while (0 != characterAt(own) && characterAt(own) == other.characterAt(others))
-        {
-            own = skipUnderscores(own + 1);
-            others = other.skipUnderscores(others + 1);
-        }
-        return characterAt(own) == other.characterAt(others);
+        return equalsIgnoringUnderscores(other.word0, other.word1);
     }
 
-    private int skipUnderscores(final int from)
+    /** As {@link #equalsIgnoringUnderscores(Code16)}, for a caller that must not allocate. */
+    public boolean equalsIgnoringUnderscores(final long other0, final long other1)
     {
-        return '_' == characterAt(from) ? skipUnderscores(from + 1) : from;
+        int own = skipUnderscores(word0, word1, 0);
+        int others = skipUnderscores(other0, other1, 0);
+        while (0 != characterAt(own) && characterAt(own) == characterAt(other0, other1, others))
+        {
+            own = skipUnderscores(word0, word1, own + 1);
+            others = skipUnderscores(other0, other1, others + 1);
+        }
+        return characterAt(own) == characterAt(other0, other1, others);
+    }
+
+    private static int skipUnderscores(final long word0, final long word1, final int from)
+    {
+        return '_' == characterAt(word0, word1, from) ? skipUnderscores(word0, word1, from + 1) : from;
     }
 
     private int characterAt(final int index)
+    {
+        return characterAt(word0, word1, index);
+    }
+
+    private static int characterAt(final long word0, final long word1, final int index)
     {
         return index >= MAX_LENGTH ? 0 : (int)((index < 8 ? word0 : word1) >>> ((index & 7) * 8)) & 0xFF;
     }

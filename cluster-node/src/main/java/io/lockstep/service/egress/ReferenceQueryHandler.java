@@ -15,6 +15,8 @@ import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.session.CommandContext;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteOrder;
+
 /** Answers the queries for instruments and assets. Each method returns NONE if it has replied. It changes no state. */
 public final class ReferenceQueryHandler
 {
@@ -40,7 +42,8 @@ public final class ReferenceQueryHandler
     {
         final int symbolOffset = query.offset() + InstrumentQueryDecoder.symbolEncodingOffset();
         final Instrument instrument = InstrumentQueryDecoder.instrumentIdNullValue() == query.instrumentId() ?
-            core.referenceData().instrument(AsciiFields.getCode(query.buffer(), symbolOffset)) :
+            core.referenceData().instrumentBySymbol(query.buffer().getLong(symbolOffset, ByteOrder.LITTLE_ENDIAN),
+            query.buffer().getLong(symbolOffset + Long.BYTES, ByteOrder.LITTLE_ENDIAN)) :
             core.referenceData().instrument(query.instrumentId());
         if (null == instrument)
         {
