@@ -16,8 +16,10 @@ import org.agrona.collections.Long2LongCounterMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,7 +36,7 @@ import java.util.function.Consumer;
 public final class ReplayServer implements ModelObserver, AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplayServer.class);
-    /** More than a cluster has. Each takes 768 KiB of the media driver's memory. */
+    /** An idle session is evicted for a new one. Each takes 768 KiB of the media driver's memory. */
     private static final int MAX_SESSIONS = 128;
     private static final long CLOSE_TIMEOUT_S = 2;
 
@@ -140,7 +142,7 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
                 aeron = wakeups.connect(new Aeron.Context().aeronDirectoryName(aeronDirectoryName)
                     .errorHandler((error) -> LOGGER.warn("report server: {}", error.toString())));
             }
-            if (sessions.size() < MAX_SESSIONS || sessions.containsKey(query.clusterSessionId()))
+            if (sessions.size() < MAX_SESSIONS || sessions.containsKey(query.clusterSessionId()) || evictIdle())
             {
                 action.accept(sessions.computeIfAbsent(query.clusterSessionId(), (id) -> open(query)));
             }
@@ -150,6 +152,16 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
             LOGGER.warn("cannot replay to the client of account {}: {}", query.accountId(), ex.toString());
         }
         poll();
+    }
+
+    /** A client whose query finds no room repeats it. */
+    private boolean evictIdle()
+    {
+        final Optional<ReplaySession> idle = sessions.values().stream().filter((session) -> !session.hasWork())
+            .min(Comparator.comparingLong(ReplaySession::activeNs));
+        idle.ifPresent(CloseHelper::quietClose);
+
+        return idle.isPresent() && sessions.values().remove(idle.get());
     }
 
     private ReplaySession open(final ReplayQuery query)

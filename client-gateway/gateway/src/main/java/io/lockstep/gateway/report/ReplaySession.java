@@ -67,8 +67,17 @@ final class ReplaySession implements AutoCloseable
     /** The time until the next poll. A client behind a firewall never connects, and must not keep the thread busy. */
     long pollIntervalUs()
     {
-        final boolean hasWork = null != answer || null != nextJob || null != page || !unsent.isEmpty() || hasPages();
-        return !hasWork ? IDLE_POLL_US : isConnected() ? BUSY_POLL_US : CONNECT_POLL_US;
+        return !hasWork() ? IDLE_POLL_US : isConnected() ? BUSY_POLL_US : CONNECT_POLL_US;
+    }
+
+    boolean hasWork()
+    {
+        return null != answer || null != nextJob || null != page || !unsent.isEmpty() || hasPages();
+    }
+
+    long activeNs()
+    {
+        return activeNs;
     }
 
     private boolean isConnected()
