@@ -71,6 +71,8 @@ final class Conversation implements ClusterTransport.Receiver
     private ClusterTransport transport;
     private ReplyRouter router;
     private long nextCorrelationId;
+    /** The replies to earlier commands may have been lost with a leader or a session. */
+    private long firstIdOfLeader;
     private long lastOrderTimeNs;
     private long resendCount;
     private long polledNs;
@@ -318,6 +320,7 @@ final class Conversation implements ClusterTransport.Receiver
 
     public void onConnected(final int leaderMemberId)
     {
+        firstIdOfLeader = nextCorrelationId;
         pending.resendAll();
         messagePacer.onConnected();
         router.onConnected();
@@ -458,7 +461,7 @@ final class Conversation implements ClusterTransport.Receiver
             onUnknownEnvelope(slot);
             return false;
         }
-        if (isEvictedVerdict() ||
+        if (isEvictedVerdict() || isUnauthorisedResend(correlationId) ||
             (isStaleOrder() && (PendingCommands.NULL_SLOT == slot || pending.sendCount(slot) > 1)))
         {
             if (PendingCommands.NULL_SLOT != slot)
@@ -496,6 +499,12 @@ final class Conversation implements ClusterTransport.Receiver
                 listener.onRequestKeyIgnored(commandResult.correlationId());
             }
         }
+    }
+
+    /** The key may have lost its right after the first copy was applied, and that check precedes deduplication. */
+    private boolean isUnauthorisedResend(final long correlationId)
+    {
+        return RejectCode.UNAUTHORISED == commandResult.code() && correlationId < firstIdOfLeader;
     }
 
     /** Whether the cluster has evicted the idempotency key's record, so that an earlier copy may have been applied. */

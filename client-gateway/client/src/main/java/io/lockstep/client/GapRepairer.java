@@ -10,7 +10,7 @@ import java.util.Deque;
 /** Fetches the reports that delivery has skipped for lack of a gateway. It holds no reply. Not thread-safe. */
 final class GapRepairer implements ReportFetcher.Receiver
 {
-    /** A client that no gateway can reach collects gaps for ever. It has been told of each. */
+    /** A client that no gateway can reach collects gaps for ever. */
     private static final int MAX_GAPS = 4_096;
 
     final ReportFetcher fetcher;
@@ -39,12 +39,11 @@ final class GapRepairer implements ReportFetcher.Receiver
         fetcher = new ReportFetcher(sender, this);
     }
 
-    void add(final long accountId, final long afterSeq, final long lastSeq)
+    /** Returns false if too many gaps are open, so that this one will not be repaired. */
+    boolean add(final long accountId, final long afterSeq, final long lastSeq)
     {
-        if (gaps.size() < MAX_GAPS)
-        {
+        return gaps.size() < MAX_GAPS &&
             gaps.add(new Gap(new AccountCursor(accountId, afterSeq), afterSeq, lastSeq, new LongHashSet()));
-        }
     }
 
     /** Notes a skipped report that has come after all. Returns false if a repair has delivered it, or may have. */

@@ -69,6 +69,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     private final ReportServerProbe servers;
     private final PublicIdFetcher publicIds;
     private long sessionId;
+    private long logonSessionId;
+    private long lastLogonAccountId;
     private long heldBytes;
     private int unprobedCount;
     private int probeIndex;
@@ -224,7 +226,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         }
         else if (!isOff && !accounts.isEmpty() && (servers.isServerKnown() || hasReply))
         {
-            servers.poll(accounts.get(0).accountId, nowNs);
+            servers.poll(logonAccountIds.isEmpty() ? accounts.get(0).accountId : lastLogonAccountId, nowNs);
         }
         return workCount;
     }
@@ -276,7 +278,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         {
             reject.wrapAndApplyHeader(buffer, offset, header);
             // The feature level can rise, and a trader may have named one wrong account.
-            isOff |= ReportQuerySender.PING_ID == reject.correlationId() &&
+            isOff |= !isTrader && ReportQuerySender.PING_ID == reject.correlationId() &&
                 RejectCode.UNKNOWN_MESSAGE != reject.code() && !accounts.get(0).isFollowed;
             onUnsupported(reject.correlationId(), reject.accountId());
         }
@@ -394,6 +396,12 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         }
         if (LogonReportDecoder.TEMPLATE_ID == templateId)
         {
+            if (logonSessionId != sessionId)
+            {
+                // The key's accounts may have changed.
+                logonSessionId = sessionId;
+                logonAccountIds.clear();
+            }
             logonAccountCount = logon.wrapAndApplyHeader(buffer, offset, header).accountCount();
             logon.accounts().forEach((account) -> onLogon(account.accountId(), account.accountSeq()));
             return true;
@@ -406,6 +414,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     private void onLogon(final long accountId, final long accountSeq)
     {
         logonAccountIds.add(accountId);
+        lastLogonAccountId = accountId;
         if (byId.containsKey(accountId))
         {
             return;
@@ -566,14 +575,19 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             owedSnapshotsAtNs = context.nanoClock().nanoTime() + (null == failure ? 0 : SNAPSHOT_RETRY_NS);
         }
         account.needsSnapshot = hasSnapshot(reason);
+        ReplayStatus announced = reason;
         if (ReplayStatus.UNAVAILABLE == reason && isTrader && newSeq > deliveredSeq)
         {
             account.repairableSeq = newSeq;
-            repairer.add(account.accountId, deliveredSeq, newSeq);
+            if (!repairer.add(account.accountId, deliveredSeq, newSeq))
+            {
+                announced = ReplayStatus.EXPIRED;
+                owedSnapshots.add(account.accountId);
+            }
         }
         if (isTrader || account.isFollowed)
         {
-            dispatcher.dispatchFailure(account.accountId, deliveredSeq, reason);
+            dispatcher.dispatchFailure(account.accountId, deliveredSeq, announced);
         }
     }
 

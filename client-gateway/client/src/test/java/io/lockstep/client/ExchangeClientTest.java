@@ -439,6 +439,20 @@ class ExchangeClientTest
     }
 
     @Test
+    void shouldTellUnknownOutcomeWhenTheKeyHasLostItsRightSinceAnEarlierLeader()
+    {
+        final long earlier = client.newOrder(order("a"));
+        transport.connect(1);
+        client.poll();
+        final long later = client.newOrder(order("b"));
+        transport.deliver(Answers.refusal(earlier, NewOrderEncoder.TEMPLATE_ID, RejectCode.UNAUTHORISED));
+        transport.deliver(Answers.refusal(later, NewOrderEncoder.TEMPLATE_ID, RejectCode.UNAUTHORISED));
+        client.poll();
+        assertEquals(List.of("connected 1", "unknown " + earlier + " template " + NewOrderEncoder.TEMPLATE_ID,
+            "result " + later + " UNAUTHORISED"), listener.lines);
+    }
+
+    @Test
     void shouldLeaveAnOutcomeUnknownWhenAllThatComesLateIsThatItIsStale()
     {
         final long correlationId = client.newOrder(order("a"));

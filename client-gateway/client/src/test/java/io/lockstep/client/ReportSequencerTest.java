@@ -76,6 +76,8 @@ class ReportSequencerTest extends NoOpListener
            | logon:2 6 4 pong e:3 e:4 e:5             | UNAVAILABLE@2 6 4 [2-5] late3 late5 repaired@2 [at]
            | logon:2 5 pong e:3 3 e:4                 | UNAVAILABLE@2 5 [2-4] late3 late4 repaired@2 [at]
            | logon:2 4 restore pong                   | UNAVAILABLE@2 4 [at]
+        # A ping for an account that the key has lost does not end the sequencing.
+           | logon:2 denied 3 pong leader at:3        | 3 [at]
         # The logon names the first number.
            | logon:2 pong leader logon:2 at:4 e:3 e:4 | [at] [2-4] 3 4
            | leader logon:2 pong at:3 e:3             | [at] [2-3] 3
@@ -138,6 +140,9 @@ class ReportSequencerTest extends NoOpListener
                 logon.accountCount(1).accountsCount(1).next().accountId(ACCOUNT).accountSeq(number);
                 deliver(logon.limit());
             }
+            case "denied" -> deliver(new CommandResultEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(ReportQuerySender.PING_ID).accountId(ACCOUNT + 1).code(RejectCode.UNAUTHORISED)
+                .refTemplateId(ReportQueryEncoder.TEMPLATE_ID).limit());
             case "result", "reject" -> deliver(new CommandResultEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(ACCOUNT).code(RejectCode.UNKNOWN_MESSAGE)
                 .refTemplateId("reject".equals(step) ? ReportQueryEncoder.TEMPLATE_ID : 0).limit());
