@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
@@ -34,12 +35,21 @@ public final class TradingClient implements AutoCloseable
     private static final long TIMEOUT_S = 30;
     /** Late fills are as good as timely ones here, so no call need wait long for a gateway. */
     private static final long RECOVERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_IDLE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ReplyCollector replies = new ReplyCollector();
     private final Map<Integer, Instrument> instruments = new HashMap<>();
     private final Map<Integer, Asset> assets = new HashMap<>();
+    private final Map<OrderRequest, Generated> unanswered = new WeakHashMap<>();
     private final ExchangeClient client;
+    private long polledNs = System.nanoTime();
     private boolean isClosed;
+
+    /** What this client has added to a request, and removes at the verdict; null or NOW for the caller's own values. */
+    private record Generated(String id, long timeNs)
+    {
+        private static final Generated NONE = new Generated(null, ExchangeClient.NOW);
+    }
 
     private TradingClient(final ExchangeClient.Context context, final long accountId)
     {
@@ -133,18 +143,29 @@ public final class TradingClient implements AutoCloseable
     public Order place(final OrderRequest order)
     {
         final Instrument instrument = instrument(order.instrumentId());
-        final CharSequence ownId = order.clientOrderId();
-        final long ownTimeNs = order.requestTimeNs();
+        final Generated earlier = unanswered.getOrDefault(order, Generated.NONE);
+        final CharSequence ownId = null != earlier.id && earlier.id.equals(String.valueOf(order.clientOrderId())) ?
+            null : order.clientOrderId();
+        final long ownTimeNs = earlier.timeNs == order.requestTimeNs() ? ExchangeClient.NOW : order.requestTimeNs();
+        final boolean mayBeRetry = ExchangeClient.NOW != order.requestTimeNs();
         order.accountId(0 == order.accountId() ? accountId() : order.accountId())
-            .clientOrderId(null == ownId ? UUID.randomUUID().toString() : ownId)
-            .requestTimeNs(ExchangeClient.NOW == ownTimeNs ? nextRequestTimeNs() : ownTimeNs);
+            .clientOrderId(null == order.clientOrderId() ? UUID.randomUUID().toString() : order.clientOrderId())
+            .requestTimeNs(mayBeRetry ? order.requestTimeNs() : nextRequestTimeNs());
+        unanswered.put(order, new Generated(null == ownId ? order.clientOrderId().toString() : null,
+            ExchangeClient.NOW == ownTimeNs ? order.requestTimeNs() : ExchangeClient.NOW));
+
         final String subject = "the order " + order.clientOrderId();
-        final boolean isRetry = exchange(subject, (session) -> session.newOrder(order)) > 1;
-        if (RejectCode.STALE_REQUEST == replies.code && (isRetry || ExchangeClient.NOW != ownTimeNs))
+        final boolean isResent = exchange(subject, (session) -> session.newOrder(order)) > 1;
+        if (RejectCode.STALE_REQUEST == replies.code && (isResent || mayBeRetry))
         {
             throw new OutcomeUnknownException(subject + " is not open, and its request time is too old to tell " +
                 "whether it has traded; it cannot be placed with that time any more");
         }
+        if (RejectCode.UNAUTHORISED == replies.code && (isResent || Generated.NONE != earlier))
+        {
+            throw new OutcomeUnknownException(subject + " may have been placed before the key lost its account");
+        }
+        unanswered.remove(order);
         order.clientOrderId(ownId).requestTimeNs(ownTimeNs);
         requireApplied(subject);
         return Order.of(replies.order, instrument);
@@ -203,13 +224,10 @@ public final class TradingClient implements AutoCloseable
      */
     public List<Fill> fills(final Duration timeout)
     {
-        final long endNs = System.nanoTime() + timeout.toNanos();
-        do
+        if (!client.isRevoked() || replies.fills.isEmpty() && null == replies.lostFills)
         {
-            poll();
+            awaitFills(timeout);
         }
-        while (replies.fills.isEmpty() && null == replies.lostFills && System.nanoTime() - endNs < 0 &&
-            !Thread.currentThread().isInterrupted());
 
         final String loss = replies.lostFills;
         replies.lostFills = null;
@@ -221,6 +239,22 @@ public final class TradingClient implements AutoCloseable
             .map((report) -> Fill.of(report, instrument(report.instrumentId()))).toList();
         replies.fills.subList(0, fills.size()).clear();
         return fills;
+    }
+
+    private void awaitFills(final Duration timeout)
+    {
+        final long endNs = System.nanoTime() + timeout.toNanos();
+        if (System.nanoTime() - polledNs > MAX_IDLE_NS)
+        {
+            // The session may be gone. Any response follows the reports that this client has missed.
+            exchange("the fills", (session) -> session.queryAsset(1));
+        }
+        do
+        {
+            poll();
+        }
+        while (replies.fills.isEmpty() && null == replies.lostFills && System.nanoTime() - endNs < 0 &&
+            !Thread.currentThread().isInterrupted());
     }
 
     private void apply(final String subject, final ToLongFunction<ExchangeClient> command)
@@ -284,6 +318,7 @@ public final class TradingClient implements AutoCloseable
             throw new IllegalStateException(isClosed ? "the client is closed" : "the key has been revoked");
         }
         client.idle(client.poll());
+        polledNs = System.nanoTime();
     }
 
     /** Closes the session. Open orders stay, unless the context has {@code cancelOnDisconnect}. */

@@ -4,6 +4,7 @@ import io.lockstep.client.OrderRequest;
 import io.lockstep.client.trading.Fill;
 import io.lockstep.client.trading.Instrument;
 import io.lockstep.client.trading.Order;
+import io.lockstep.client.trading.OutcomeUnknownException;
 import io.lockstep.client.trading.RejectedException;
 import io.lockstep.client.trading.TradingClient;
 import io.lockstep.gateway.fix.FixExchange;
@@ -22,6 +23,7 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The traders' blocking API with its defaults, against a real node and gateway. */
 @Tag("system")
@@ -53,6 +55,16 @@ class TradingClientTest
                 fill.orderId() + " " + fill.quantity() + " at " + fill.price());
             assertEquals(List.of(), client.fills(Duration.ZERO));
             assertEquals(new BigDecimal("20.50000000"), client.balances().get("USDT").held());
+
+            // An interrupt ends the wait as a timeout does.
+            final OrderRequest reused = market.limitOrder(Side.BUY, "1", "10.00");
+            Thread.currentThread().interrupt();
+            assertThrows(OutcomeUnknownException.class, () -> client.place(reused));
+            assertTrue(Thread.interrupted());
+            final Order retried = client.place(reused);
+            final Order next = client.place(reused);
+            assertEquals(retried.orderId() + 1, next.orderId());
+            List.of(retried, next).forEach(client::cancel);
 
             request.clientOrderId("persisted").requestTimeNs(client.nextRequestTimeNs());
             assertEquals(client.place(request), client.place(request));
