@@ -122,7 +122,8 @@ public final class ExecutionReportPublisher implements ExchangeEvents
     /** Off-heap, because C1 checks the array type on each copy from the heap. */
     private static UnsafeBuffer newReport()
     {
-        final UnsafeBuffer report = new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH + ReplacementTrailer.LENGTH));
+        final UnsafeBuffer report =
+            new UnsafeBuffer(ByteBuffer.allocateDirect(REPORT_LENGTH + ReplacementTrailer.LENGTH));
         new ExecutionReportEncoder().wrapAndApplyHeader(report, 0, new MessageHeaderEncoder()).duplicate(Bool.FALSE);
         return report;
     }
