@@ -6,7 +6,10 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs the example project with the packaged client against a real node. */
 @Timeout(600)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExampleProjectIT
 {
     private static final long PRICE = 5_000_000;
@@ -77,6 +81,7 @@ class ExampleProjectIT
     }
 
     @Test
+    @Order(1)
     void shouldPlaceAnOrderAndFollowTheTradesFromWhereItWas() throws Exception
     {
         // The media driver's folder is named after the user.
@@ -101,11 +106,15 @@ class ExampleProjectIT
     @Test
     void shouldRunTheProgramOfTheReadme() throws Exception
     {
+        trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "for-readme-seller");
+        trading.deposit(1002, TestTrading.USDT, 100 * TestTrading.ONE, "for-readme-buyer");
+        trading.limit(1001, Side.SELL, PRICE, 1_000, "sell-readme");
         try (Program program = ExampleProject.start(ExampleProject.OPTIONS, "com.example.MarketBuy",
             cluster.ingressEndpoints(), keyFile(TestPrincipals.TRADER_1002)))
         {
             assertEquals(0, program.awaitExit(), program::output);
-            assertTrue(program.output().contains(" is EXPIRED"), () -> "the book is empty: " + program.output());
+            assertTrue(program.output().contains(" is FILLED"), program::output);
+            assertTrue(program.output().contains(": 0.001000 at 50000.00"), program::output);
         }
     }
 
