@@ -11,6 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class ReadmeTest
 {
     private static final Path ROOT = SourceTree.find().defaultInstanceDir().resolve("../../..").normalize();
     private static final Pattern BLOCK = Pattern.compile("```\\w*\n(.*?)```", Pattern.DOTALL);
-    private static final String FILL = "is FILLED, trade (\\d+): (\\d+) at (\\d+)";
+    private static final String FILL = "is FILLED\ntrade (\\d+): ([\\d.]+) at ([\\d.]+)";
 
     @TempDir
     private Path dir;
@@ -38,7 +40,7 @@ class ReadmeTest
     void shouldShowTheCodeThatItsCommandCompiles() throws IOException
     {
         final String source = Files.readString(ROOT.resolve(find("\\S+\\.java", block("java --add-opens")).group()));
-        assertTrue(source.contains(block("ExchangeClient.connect").indent(8)), source);
+        assertTrue(source.contains(block("TradingClient.connect").indent(8)), source);
     }
 
     @Test
@@ -58,7 +60,8 @@ class ReadmeTest
             final List<String> printed = block("buyer_user_id  ").lines().toList();
             find(FILL, block("is FILLED"));
             assertEquals(printed.get(0), rows.lines().findFirst().orElseThrow());
-            find("\n" + fill.group(1) + " +1001 +" + fill.group(3) + " +" + fill.group(2) + "\n", rows);
+            find("\n" + fill.group(1) + " +1001 +" + mantissa(fill.group(3)) + " +" + mantissa(fill.group(2)) + "\n",
+                rows);
             find("\"executedQty\":\"0.00100\".*\"status\":\"FILLED\"", shell(block("curl ")));
             await().atMost(2, TimeUnit.MINUTES)
                 .untilAsserted(() -> find("unsafe defaults in force: none found\n$", lockstep("status")));
@@ -67,6 +70,11 @@ class ReadmeTest
         {
             lockstep("down", "--purge");
         }
+    }
+
+    private static BigInteger mantissa(final String decimal)
+    {
+        return new BigDecimal(decimal).unscaledValue();
     }
 
     /** Returns the README's first code block that has this text. */
