@@ -26,8 +26,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class ExchangeSimulationTest
 {
+    private static final long DEFAULT_SEEDS = 60;
     private static final long FIRST_SEED = Long.getLong("lockstep.seed", 1);
-    private static final long SEEDS = Long.getLong("lockstep.seeds", 25);
+    private static final long SEEDS = Long.getLong("lockstep.seeds", DEFAULT_SEEDS);
     private static final int FAULTY_STEPS = 800;
     /** Longer than the longest pause and the retries of a snapshot together. */
     private static final long SETTLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(300);
@@ -49,7 +50,7 @@ class ExchangeSimulationTest
                 System.out.println("seed " + seed + " has passed");
             }
         }
-        assertTrue(SEEDS < 25 || reached.containsAll(Set.of(
+        assertTrue(SEEDS < DEFAULT_SEEDS || reached.containsAll(Set.of(
             "TRADE", "REPLACED", "unknown", "hold", "late", "snapshot", "UNAVAILABLE", "UNKNOWN_SEQUENCE", "paid")),
             reached::toString);
     }
