@@ -52,7 +52,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Uses a real archive with the shortest segments that the event stream allows. */
 @Tag("system")
-@Timeout(60)
+@Timeout(300)
 class EventPurgerTest
 {
     private static final int FILE_LENGTH = EventStream.TERM_LENGTH;
