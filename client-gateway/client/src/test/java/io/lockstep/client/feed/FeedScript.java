@@ -176,7 +176,7 @@ public final class FeedScript
     static byte[] instrument(final int instrumentId, final long tickSize)
     {
         return encode((buffer) -> new FeedInstrumentEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
-            .instrumentId(instrumentId).symbol("M" + instrumentId).tickSize(tickSize).lotSize(1)
+            .instrumentId(instrumentId).symbol("M" + instrumentId).baseAssetId(1).tickSize(tickSize).lotSize(1)
             .instrumentStatus(InstrumentStatus.TRADING).limit());
     }
 

@@ -68,7 +68,7 @@ class TradingClientTest
 
             request.clientOrderId("persisted").requestTimeNs(client.nextRequestTimeNs());
             assertEquals(client.place(request), client.place(request));
-            assertEquals(RejectCode.INSUFFICIENT_BALANCE, assertThrows(RejectedException.class,
+            assertEquals(RejectCode.ABOVE_MAX_NOTIONAL, assertThrows(RejectedException.class,
                 () -> client.place(market.limitOrder(Side.BUY, "9000", "900000"))).code());
             assertEquals(2, client.openOrders().size());
         }
