@@ -127,7 +127,7 @@ public final class LossTool
         @Parameters(index = "0", paramLabel = CONFIG) final SettlementConfiguration bridge,
         @Parameters(index = "1..*", hidden = true) final List<String> surplus,
         @Option(names = "--shared-seq", paramLabel = "N") final Long sharedSeq,
-        @Option(names = "--last-seq", paramLabel = "N", defaultValue = "0") final long lastSeq,
+        @Option(names = "--last-seq", paramLabel = "N") final Long lastSeq,
         @Option(names = "--sources", paramLabel = "LIST", defaultValue = "journal,kafka,cql,archive")
         final String wanted,
         @Option(names = "--journal", paramLabel = "DIR,...", defaultValue = "") final String others,
@@ -159,7 +159,7 @@ public final class LossTool
             {
                 sources.openArchive(configuration.eventArchive());
             }
-            record(sources, null == sharedSeq ? LossRecorder.UNKNOWN : sharedSeq, lastSeq);
+            record(sources, null == sharedSeq ? LossRecorder.UNKNOWN : sharedSeq, null == lastSeq ? 0 : lastSeq);
         }
         status(LossRecorder.UNKNOWN);
         final List<LossRecord> all = records.all();

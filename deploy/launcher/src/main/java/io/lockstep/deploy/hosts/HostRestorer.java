@@ -408,10 +408,12 @@ public final class HostRestorer
 
         private void install(final Role role, final Stream<Path> sources)
         {
+            final Stream<String> record = Stream.concat(
+                sources.map((dir) -> "--old-data=" + dir.toAbsolutePath()),
+                Stream.ofNullable(state.get(LAST_SEQ + id)).map((lastSeq) -> "--last-seq=" + lastSeq));
             asService(Stream.concat(
-                Stream.of(LOCKSTEP, "restore", folder, "--" + role.word(), role.settingsFile(), "--no-advice",
-                "--last-seq=" + state.getOrDefault(LAST_SEQ + id, "0")),
-                sources.map((dir) -> "--old-data=" + dir.toAbsolutePath())).toArray());
+                Stream.of(LOCKSTEP, "restore", folder, "--" + role.word(), role.settingsFile(), "--no-advice"),
+                record).toArray());
         }
     }
 }

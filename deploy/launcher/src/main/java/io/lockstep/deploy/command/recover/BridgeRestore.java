@@ -59,8 +59,11 @@ final class BridgeRestore
         if (!old.isBegun())
         {
             progress.say("recording the changes after event " + manifest.lastCommonEventSeq());
-            final List<String> options = new ArrayList<>(
-                List.of("--shared-seq", "" + manifest.lastCommonEventSeq(), "--last-seq", "" + lastSeq));
+            final List<String> options = new ArrayList<>(List.of("--shared-seq", "" + manifest.lastCommonEventSeq()));
+            if (0 != lastSeq)
+            {
+                options.add("--last-seq=" + lastSeq);
+            }
             if (!hasStores)
             {
                 options.addAll(List.of("--sources", "journal,archive"));
