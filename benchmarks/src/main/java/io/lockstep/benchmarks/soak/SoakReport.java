@@ -50,15 +50,14 @@ public final class SoakReport implements Callable<Integer>
     {
     }
 
+    /** A leader has more heap, memory and open files than a follower, so these take the maximum over all nodes. */
     private static final List<Limit> LIMITS = List.of(
-        new Limit("heap after a collection", "min_over_time(jvm_memory_used_bytes{area=\"heap\"}[10m])",
-            "{{job}} {{instance}}", Unit.BYTES, 0.1, 16 * MEGABYTE),
-        // Take the maximum over all nodes, because a new leader's memory grows to that of the previous leader, which is
-        // not a leak.
+        new Limit("heap after a collection", "max by (job) (min_over_time(jvm_memory_used_bytes{area=\"heap\"}[10m]))",
+            "{{job}}", Unit.BYTES, 0.1, 16 * MEGABYTE),
         new Limit("memory", "max by (job) (process_resident_memory_bytes)",
             "{{job}}", Unit.BYTES, 0.1, 32 * MEGABYTE),
         new Limit("threads", "jvm_threads_current", "{{job}} {{instance}}", Unit.NUMBER, 0, 3),
-        new Limit("open files", "process_open_fds", "{{job}} {{instance}}", Unit.NUMBER, 0.05, 10),
+        new Limit("open files", "max by (job) (process_open_fds)", "{{job}}", Unit.NUMBER, 0.05, 10),
         // The log and the event recording are purged in segments of 64 MB.
         new Limit("folder", "lockstep_folder_bytes{folder=~\"data.dir|journal.dir\"}",
             "{{folder}} {{instance}}", Unit.BYTES, 0.1, 3 * 64 * MEGABYTE),
