@@ -97,7 +97,7 @@ final class AccountPrefetcher
                 openCount += account.openOrderCount() > 0 ? 1 : 0;
             }
         }
-        registry.closed().prefetchIds(closedIdHashes, closedCount);
+        registry.prefetchClosedIds(closedIdHashes, closedCount);
         long read = 0;
         for (int i = 0; i < openCount; i++)
         {

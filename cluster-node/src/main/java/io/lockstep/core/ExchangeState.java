@@ -11,6 +11,7 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 /**
  * The replicated state of the core. Everything that a later command depends on must be here, because snapshots save
@@ -83,7 +84,13 @@ final class ExchangeState
         {
             return RejectCode.EXCHANGE_CLOSED;
         }
-        return isDiskFull || lag.isAboveLimit(nowNs) ? RejectCode.BUSY : RejectCode.NONE;
+        return isDiskFull || lag.isAboveLimit(nowNs) || orders.tradedIds().isFull() ? RejectCode.BUSY : RejectCode.NONE;
+    }
+
+    void featureLevel(final int featureLevel)
+    {
+        this.featureLevel = featureLevel;
+        orders.keepsTradedIds(Feature.TRADED_IDS.isOn(featureLevel));
     }
 
     void begin(final long chainId)

@@ -110,6 +110,7 @@ public final class ExchangeStateMachine
         state.retention.advance(state.nowNs, nowNs, timestampNs, state.featureLevel);
         state.nowNs = nowNs;
         state.transfers.expire(retentionTimeNs());
+        state.orders.tradedIds().advanceTime(nowNs);
         bulkCancels.expireDue();
         bulkCancels.endCountdowns();
     }
@@ -166,7 +167,7 @@ public final class ExchangeStateMachine
         genesis(id);
         if (RejectCode.NONE == outcome.code() && !outcome.isDuplicate())
         {
-            state.featureLevel = featureLevel;
+            state.featureLevel(featureLevel);
         }
         return outcome;
     }
@@ -191,7 +192,7 @@ public final class ExchangeStateMachine
         {
             return outcome.duplicate();
         }
-        state.featureLevel = featureLevel;
+        state.featureLevel(featureLevel);
         return outcome;
     }
 
@@ -699,8 +700,8 @@ public final class ExchangeStateMachine
     }
 
     /**
-     * Records that the stored result (verdict) of a rejected order, or of quotes, was evicted. A resend can no longer
-     * be recognised, so from now on it is rejected as stale. Ignores an unknown account.
+     * Records that the stored result (verdict) of a rejected order or move, or of quotes, was evicted. A resend can no
+     * longer be recognised, so from now on it is rejected as stale. Ignores an unknown account.
      */
     public void onVerdictEvicted(final long accountId, final long requestTimeNs)
     {

@@ -190,6 +190,10 @@ final class OrderCommandHandler
         {
             return RejectCode.STALE_REQUEST;
         }
+        if (!command.isIdFreedByClose && state.orders.hasTradedId(account, command.clientOrderId, command.mayReuseId))
+        {
+            return RejectCode.DUPLICATE_CLIENT_ORDER_ID;
+        }
         final RejectCode ofExchange = state.checkTrading();
         if (RejectCode.NONE != ofExchange)
         {

@@ -127,6 +127,16 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
+    public void onTradedIds(final long evictedSecond, final long[] keys, final int count)
+    {
+        mix(70).mix(evictedSecond);
+        for (int i = 0; i < count; i++)
+        {
+            mix(keys[i]);
+        }
+    }
+
+    @Override
     public void onTransfer(
         final long accountId,
         final RequestId transferId,

@@ -72,6 +72,7 @@ public final class StateRestorer
     {
         state.begin(chainId);
         state.nowNs = nowNs;
+        state.orders.tradedIds().advanceTime(nowNs);
         state.nextOrderId = nextOrderId;
         state.nextTradeId = nextTradeId;
     }
@@ -79,7 +80,7 @@ public final class StateRestorer
     /** Not called for a snapshot at feature level 0. */
     public void featureLevel(final int featureLevel)
     {
-        state.featureLevel = featureLevel;
+        state.featureLevel(featureLevel);
     }
 
     public void control(final ClosureReason closure, final long lastApprovalId)
@@ -343,6 +344,11 @@ public final class StateRestorer
             state.orders.closed().latest().restoreSteps(earlierSteps);
             earlierSteps = null;
         }
+    }
+
+    public void tradedId(final long evictedSecond, final long key)
+    {
+        state.orders.tradedIds().restore(evictedSecond, key);
     }
 
     public void transfer(

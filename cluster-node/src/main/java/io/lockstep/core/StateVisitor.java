@@ -45,6 +45,14 @@ public interface StateVisitor
     void onClosedOrder(OrderState order);
 
     /**
+     * Called for the ids of the evicted orders that have traded, oldest first.
+     *
+     * @param evictedSecond the second of cluster time in which these orders were evicted.
+     * @param keys see {@link io.lockstep.core.order.TradedIdLog}. The array is reused.
+     */
+    void onTradedIds(long evictedSecond, long[] keys, int count);
+
+    /**
      * Called for each retained money command, oldest first.
      *
      * @param kind 1: a held withdrawal was settled; 2: it was released; 3: a command was declined; 0: any other.

@@ -30,6 +30,8 @@ final class StateWalker
     private final Account account;
     private final Order order;
     private final int[] assetIds = new int[ExchangeLimits.MAX_ASSETS];
+    /** So many fit one frame of a snapshot. */
+    private final long[] tradedIdKeys = new long[128];
 
     StateWalker(final ExchangeState state)
     {
@@ -79,6 +81,7 @@ final class StateWalker
         }
         visitPendingOrders(visitor);
         visitClosedOrders(accounts, visitor);
+        state.orders.tradedIds().forEach(tradedIdKeys, visitor::onTradedIds);
         visitTransfers(visitor);
         visitPendingWithdrawals(visitor);
         visitFees(visitor);

@@ -293,6 +293,12 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
+    public void onTradedIds(final long evictedSecond, final long[] keys, final int count)
+    {
+        assertTrue(count > 0 && machine.nowNs() / 1_000_000_000 - evictedSecond <= 180, "a traded id has not expired");
+    }
+
+    @Override
     public void onTransfer(
         final long accountId,
         final RequestId transferId,

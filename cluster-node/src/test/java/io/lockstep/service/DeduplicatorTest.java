@@ -13,6 +13,7 @@ import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.MoveOrderEncoder;
 import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
@@ -136,15 +137,74 @@ class DeduplicatorTest
         final byte[] order = sell("x");
         send(order);
         send(cancel("x"));
-        for (int i = 0; i < ExchangeLimits.MAX_CLOSED_ORDERS; i++)
+        closeOrders(SELLER, ExchangeLimits.MAX_CLOSED_ORDERS);
+
+        assertEquals("copy STALE_REQUEST duplicate", sendCopy(order));
+    }
+
+    @Test
+    void shouldNotTradeARetryAgainWhenANeighbourHasEvictedItsOrder()
+    {
+        // The id sorts above all that the account retains, so a node that loads a snapshot takes it for the greatest.
+        send(sell("the-filled-order"));
+        send(sell("half"));
+        send(sell("idle"));
+        service.send(service.limit(BUYER, Side.BUY, PRICE, 150, "b"));
+        send(cancel("half"));
+        send(cancel("idle"));
+        closeOrders(SELLER, ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT);
+        closeOrders(BUYER, ExchangeLimits.MAX_CLOSED_ORDERS);
+
+        assertEquals("DUPLICATE_CLIENT_ORDER_ID", send(sell("the-filled-order")));
+        assertEquals("DUPLICATE_CLIENT_ORDER_ID", send(keyed(1, sell("half"))));
+        assertTrue(send(sell("idle")).startsWith("NEW"), "an order that has not traded");
+        restart();
+        service.tick(ExchangeLimits.TRADED_ID_MEMORY_NS - TimeUnit.SECONDS.toNanos(1));
+        assertEquals("DUPLICATE_CLIENT_ORDER_ID", send(sell("the-filled-order")));
+        service.tick(TimeUnit.SECONDS.toNanos(2));
+        assertTrue(send(sell("the-filled-order")).startsWith("NEW"), "after the stated time");
+    }
+
+    private void closeOrders(final long accountId, final int count)
+    {
+        final Side side = SELLER == accountId ? Side.SELL : Side.BUY;
+        for (int i = 0; i < count; i++)
         {
-            final int length = service.limit(SELLER, Side.SELL, PRICE, 1, "ioc-" + i);
-            service.newOrder.timeInForce(TimeInForce.IOC);
+            final int length = service.limit(accountId, side, PRICE - 1, 1, "c" + i);
+            service.newOrder.timeInForce(TimeInForce.IOC).requestTimeNs(nowNs());
             service.send(length);
             service.channel.frames.clear();
         }
+    }
 
-        assertEquals("copy STALE_REQUEST duplicate", sendCopy(order));
+    @Test
+    void shouldNotChangeALaterOrderByACopyWhoseVerdictWasEvicted()
+    {
+        final List<byte[]> early = List.of(cancel("x"), amend("x", 50));
+        early.forEach((command) -> assertEquals("UNKNOWN_ORDER", send(command)));
+        send(sell("x"));
+        final byte[] delayed = cancel("x");
+        closeOrders(BUYER, 2 * CAPACITY);
+
+        early.forEach((command) -> assertEquals("STALE_REQUEST", sendCopy(command)));
+        assertEquals(IdempotentCommandEncoder.TEMPLATE_ID, result().refTemplateId(), "an unknown outcome");
+        assertEquals("CANCELED #1", send(delayed), "as from a slow clock");
+    }
+
+    @Test
+    void shouldNeverApplyARejectedMoveThatWasEvicted()
+    {
+        send(sell("x"));
+        setStatus(InstrumentStatus.HALT);
+        final byte[] rejected = move("x");
+        assertEquals("INSTRUMENT_NOT_TRADING", send(rejected));
+        setStatus(InstrumentStatus.TRADING);
+        final byte[] delayed = move("x");
+        closeOrders(BUYER, 2 * CAPACITY);
+        restart();
+
+        assertEquals("STALE_REQUEST", sendCopy(rejected));
+        assertEquals("NEW #1", send(delayed), "as from a slow clock");
     }
 
     @Test
@@ -716,6 +776,14 @@ class DeduplicatorTest
             .accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue()).requestTimeNs(nowNs()).instrumentId(1)
             .origClientOrderId(id);
         return bytes(HEADER + CancelOrderEncoder.BLOCK_LENGTH);
+    }
+
+    private byte[] move(final String id)
+    {
+        new MoveOrderEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
+            .accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue()).price(PRICE + 1).requestTimeNs(nowNs())
+            .instrumentId(1).origClientOrderId(id);
+        return bytes(HEADER + MoveOrderEncoder.BLOCK_LENGTH);
     }
 
     private byte[] amend(final String id, final long quantity)

@@ -69,7 +69,11 @@ public enum Feature
     /** Maker protections, dead man's switches, bars, claims of a restore and raises of the level have an event. */
     RECORDED_SETTINGS(9),
     /** A closed order remembers its place in a chain. */
-    KNOWN_CHAIN_ROLES(9);
+    KNOWN_CHAIN_ROLES(9),
+    /** The id of an order that has traded stays taken for a fixed time after the order's eviction. */
+    TRADED_IDS(9),
+    /** A copy without a verdict changes no later order with the same id, and repeats no rejected move. */
+    LATE_CHANGES(9);
 
     private final int level;
 

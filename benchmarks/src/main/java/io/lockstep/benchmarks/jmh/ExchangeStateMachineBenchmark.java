@@ -34,7 +34,8 @@ public class ExchangeStateMachineBenchmark
 {
     private static final int COMMANDS = 2;
     private static final int LEVELS = 500;
-    private static final long COMMAND_INTERVAL_NS = 1_000;
+    /** At a much higher rate of cluster time, the ids of the traded orders would reach their capacity. */
+    private static final long COMMAND_INTERVAL_NS = 100_000;
 
     private final CountingEventSink events = new CountingEventSink();
     private final ExchangeStateMachine machine = new ExchangeStateMachine(events);

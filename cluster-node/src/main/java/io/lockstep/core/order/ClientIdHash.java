@@ -18,7 +18,13 @@ final class ClientIdHash
 
     int of(final long accountId, final RequestId clientId)
     {
-        return (int)(clientId.hash(accountId ^ secret) >>> Integer.SIZE);
+        return (int)(wide(accountId, clientId) >>> Integer.SIZE);
+    }
+
+    /** Returns all 64 bits, of which {@link #of} is the upper half. */
+    long wide(final long accountId, final RequestId clientId)
+    {
+        return clientId.hash(accountId ^ secret);
     }
 
     int of(final Order order)

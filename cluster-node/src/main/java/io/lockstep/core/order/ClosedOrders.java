@@ -10,6 +10,8 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
+
+import java.util.function.Consumer;
 import io.lockstep.sbe.order.ChainRole;
 
 /**
@@ -30,6 +32,7 @@ public final class ClosedOrders
 
     private final UBSCore ubs;
     private final BookAllocator memory;
+    private final Consumer<Order> onEvicted;
     private final ClosedOrderRing ring;
     /** Head of each order id hash chain, as a ring position. Positions count from 1, and 0 ends a chain. */
     private final int[] latestById = new int[CAPACITY];
@@ -46,8 +49,14 @@ public final class ClosedOrders
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
-    ClosedOrders(final UBSCore ubs, final ReferenceData referenceData, final BookAllocator memory)
+    /** @param onEvicted gets each order just before it is forgotten. */
+    ClosedOrders(
+        final UBSCore ubs,
+        final ReferenceData referenceData,
+        final BookAllocator memory,
+        final Consumer<Order> onEvicted)
     {
+        this.onEvicted = onEvicted;
         this.ubs = ubs;
         this.memory = memory;
         ring = new ClosedOrderRing(CAPACITY, ubs, referenceData);
@@ -125,6 +134,7 @@ public final class ClosedOrders
     {
         kept.at(account.firstKeptOrder());
         account.onOrderForgotten(kept.requestTimeNs());
+        onEvicted.accept(kept);
         account.keptOrders(1 == account.keptOrderCount() ? Order.NONE : kept.next(), account.keptOrderCount() - 1);
         memory.discard(kept);
     }
@@ -136,6 +146,7 @@ public final class ClosedOrders
         if (account.recentOrderCount() > ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT)
         {
             account.onOrderForgotten(oldest.requestTimeNs());
+            onEvicted.accept(oldest);
         }
         else
         {
@@ -166,7 +177,7 @@ public final class ClosedOrders
     }
 
     /** Prefetches the cache lines where the searches for client order ids start. Overwrites the hashes. */
-    public void prefetchIds(final int[] idHashes, final int count)
+    void prefetchIds(final int[] idHashes, final int count)
     {
         idFilter.prefetch(idHashes, count, idHashes);
     }

@@ -31,8 +31,10 @@ public final class OrderRegistry
     private final ClientIdHash hash = new ClientIdHash();
     private final OpenOrderIndex index;
     private final ClosedOrders closed;
+    private final TradedIdLog tradedIds = new TradedIdLog();
     private final Order found;
     private int openCount;
+    private boolean keepsTradedIds;
 
     public OrderRegistry(final UBSCore ubs, final ReferenceData referenceData, final BookAllocator memory)
     {
@@ -41,7 +43,7 @@ public final class OrderRegistry
         openById = new OrdersById(memory);
         byAccount = new AccountOrders(memory);
         index = new OpenOrderIndex(memory, hash);
-        closed = new ClosedOrders(ubs, referenceData, memory);
+        closed = new ClosedOrders(ubs, referenceData, memory, this::onEvicted);
         found = memory.newView();
     }
 
@@ -98,6 +100,13 @@ public final class OrderRegistry
         return openById;
     }
 
+    /** Prefetches where the searches for closed orders start, given each {@link #idHash}. Overwrites the hashes. */
+    public void prefetchClosedIds(final int[] idHashes, final int count)
+    {
+        tradedIds.prefetch(idHashes, count);
+        closed.prefetchIds(idHashes, count);
+    }
+
     /** For prefetching: returns the likely open order for an {@link #idHash}, or 0, without reading a record. */
     public int peekOpen(final int idHash)
     {
@@ -128,6 +137,40 @@ public final class OrderRegistry
         final int open = openById.get(orderId);
         return Order.NONE != open && found.at(open).accountIndex() == accountIndex ? found :
             closed.find(accountIndex, orderId);
+    }
+
+    /**
+     * Whether an order of the account with this client order id has traded, and was evicted recently.
+     *
+     * @param mayReuseId true to ignore an order that its owner has cancelled.
+     */
+    public boolean hasTradedId(final Account account, final RequestId clientOrderId, final boolean mayReuseId)
+    {
+        // A snapshot lacks the greatest id of an account, which is derived again from the retained orders only.
+        if (0 == tradedIds.size() || (!tradedIds.hasRestoredKeys() && account.isGreatestId(clientOrderId)))
+        {
+            return false;
+        }
+        return tradedIds.contains(hash.wide(account.accountId(), clientOrderId), mayReuseId);
+    }
+
+    private void onEvicted(final Order order)
+    {
+        if (keepsTradedIds && order.cumLots() > 0)
+        {
+            tradedIds.add(TradedIdLog.key(
+                hash.wide(order.accountId(), order.clientOrderId()), order.closeReason().isCancelByOwner()));
+        }
+    }
+
+    public void keepsTradedIds(final boolean keepsTradedIds)
+    {
+        this.keepsTradedIds = keepsTradedIds;
+    }
+
+    public TradedIdLog tradedIds()
+    {
+        return tradedIds;
     }
 
     /** Creates an order's record, not yet in any book or index. Returns {@code view}, moved to the record. */

@@ -22,6 +22,7 @@
  * {@link io.lockstep.core.order.ClosedOrderIdFilter} has the filter and the heads of the chains.</li>
  * </ul>
  * A second set of chains finds an order by its order id. Each account also keeps its last few orders in a short list
- * after they leave the ring.
+ * after they leave the ring. When an order that has traded is evicted, {@link io.lockstep.core.order.TradedIdLog} keeps
+ * a hash of its id for three more minutes.
  */
 package io.lockstep.core.order;

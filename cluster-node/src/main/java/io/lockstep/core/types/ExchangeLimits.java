@@ -22,6 +22,12 @@ public final class ExchangeLimits
      * client that reconnects late can thus still resend its last commands.
      */
     public static final int MIN_CLOSED_ORDERS_PER_ACCOUNT = 8;
+    /** How long the id of an evicted order that has traded stays taken: three minutes, above every timeout. */
+    public static final long TRADED_ID_MEMORY_NS = 180L * 1_000_000_000L;
+
+    /** With this many such ids, new orders are rejected. It allows 177,000 traded orders a second. */
+    public static final int MAX_TRADED_IDS = 32_000_000;
+
     /** Maximum number of money commands retained for deduplication. */
     public static final int MAX_TRANSFERS = 4_000_000;
     /** Maximum number of withdrawals that are neither settled nor released. */

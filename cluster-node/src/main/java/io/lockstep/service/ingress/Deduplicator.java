@@ -2,12 +2,15 @@ package io.lockstep.service.ingress;
 
 import io.lockstep.core.CommandOutcome;
 import io.lockstep.core.ExchangeStateMachine;
+import io.lockstep.core.KnownIds;
 import io.lockstep.core.RecoveryPolicy;
+import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.feature.Feature;
+import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
@@ -44,6 +47,8 @@ final class Deduplicator
     private static final long KEY_SALT = 0x6B65_7973;
     /** An older request's verdict may have expired. The margin allows for a client's clock that is ahead. */
     private static final long RECENT_NS = VerdictStore.RETENTION_NS / 3;
+    /** Cancels and amendments all have the id of their order or list here. */
+    private static final int TARGET_ID_OFFSET = CancelOrderDecoder.orderIdEncodingOffset();
 
     private final IdempotencyKey idempotencyKey = new IdempotencyKey();
     private final Verdict first = new Verdict();
@@ -123,7 +128,35 @@ final class Deduplicator
         {
             return copy();
         }
+        if (hasOwnKey && (Scope.CHANGE == identity.scope() || Scope.MOVE == identity.scope()) && mayBeUnknownCopy())
+        {
+            isEvicted = Feature.LATE_CHANGES.isOn(core.featureLevel()) && isHarmfulAsCopy(decoder, buffer);
+        }
         return isEvicted ? Identity.COPY : Identity.FIRST;
+    }
+
+    /**
+     * Whether a cancel, an amendment or a move could do what its first copy did not. All others are evaluated, so that
+     * a client with a slow clock can still cancel.
+     */
+    private boolean isHarmfulAsCopy(final CommandDecoder decoder, final DirectBuffer buffer)
+    {
+        final KnownIds known = core.knownIds();
+        if (Scope.MOVE == identity.scope())
+        {
+            return known.isForgotten(decoder.accountId(), ownRequestTimeNs);
+        }
+        // A time that old is no reading of a clock, so it says nothing about the order of requests.
+        if (DeduplicationRule.ABSENT == identity.requestIdOffset() ||
+            Quantities.NULL_VALUE != decoder.longAt(TARGET_ID_OFFSET) ||
+            ownRequestTimeNs < core.nowNs() - ExchangeLimits.MAX_REQUEST_AGE_NS)
+        {
+            return false;
+        }
+        AsciiFields.get(buffer, decoder.body() + identity.requestIdOffset(), requestId);
+        return CommandKind.CANCEL_ORDER_LIST == decoder.kind() ?
+            known.hasListAfter(decoder.accountId(), requestId, ownRequestTimeNs) :
+            known.hasOrderAfter(decoder.accountId(), requestId, ownRequestTimeNs);
     }
 
     private boolean mayHaveLostKey()
@@ -319,7 +352,8 @@ final class Deduplicator
         // A retryable reject is stored under the idempotency key only, so that a retry with a new key is evaluated.
         if (hasOwnKey && !(isKeyed && isRetryable(verdict.code)) && (isMoneyReject || !identity.isMoney()))
         {
-            verdict.isNewOrder = Scope.ORDER == identity.scope();
+            verdict.isNewOrder = Scope.ORDER == identity.scope() ||
+                (Scope.MOVE == identity.scope() && Feature.LATE_CHANGES.isOn(core.featureLevel()));
             verdict.isQuotes = Scope.QUOTES == identity.scope();
             add(isMoneyReject ? verdicts.moneyRejects : verdicts.commands, ownKey, ownDigest, ownRequestTimeNs);
         }

@@ -70,6 +70,7 @@ import io.lockstep.sbe.snapshot.ProofCounterRecordDecoder;
 import io.lockstep.sbe.snapshot.SiteRecordDecoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginDecoder;
 import io.lockstep.sbe.snapshot.SnapshotEndDecoder;
+import io.lockstep.sbe.snapshot.TradedIdsRecordDecoder;
 import io.lockstep.sbe.snapshot.TrailingRemainderRecordDecoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordDecoder;
 import io.lockstep.sbe.snapshot.TransferRecordDecoder;
@@ -113,6 +114,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final OrderRecordDecoder orderRecord = new OrderRecordDecoder();
     private final ClosedOrderRecordDecoder closedOrderRecord = new ClosedOrderRecordDecoder();
     private final ClosedOrderStepsRecordDecoder closedOrderStepsRecord = new ClosedOrderStepsRecordDecoder();
+    private final TradedIdsRecordDecoder tradedIdsRecord = new TradedIdsRecordDecoder();
     private final TransferRecordDecoder transferRecord = new TransferRecordDecoder();
     private final PendingWithdrawalRecordDecoder pendingWithdrawalRecord = new PendingWithdrawalRecordDecoder();
     private final FeeRecordDecoder feeRecord = new FeeRecordDecoder();
@@ -197,6 +199,7 @@ public final class SnapshotLoader implements FragmentHandler
             case OrderRecordDecoder.TEMPLATE_ID -> onOrder(buffer, body);
             case ClosedOrderRecordDecoder.TEMPLATE_ID -> onClosedOrder(buffer, body);
             case ClosedOrderStepsRecordDecoder.TEMPLATE_ID -> onClosedOrderSteps(buffer, body);
+            case TradedIdsRecordDecoder.TEMPLATE_ID -> onTradedIds(buffer, body);
             case TransferRecordDecoder.TEMPLATE_ID -> onTransfer(buffer, body);
             case PendingWithdrawalRecordDecoder.TEMPLATE_ID -> onPendingWithdrawal(buffer, body);
             case FeeRecordDecoder.TEMPLATE_ID -> onFees(buffer, body);
@@ -442,6 +445,15 @@ public final class SnapshotLoader implements FragmentHandler
             CloseReason.of(closedOrderRecord.closeReasonRaw()),
             messageHeader.blockLength() > ClosedOrderRecordDecoder.BLOCK_LENGTH ?
                 ChainRole.of(buffer.getByte(body + ClosedOrderRecordDecoder.BLOCK_LENGTH)) : ChainRole.UNKNOWN);
+    }
+
+    private void onTradedIds(final DirectBuffer buffer, final int body)
+    {
+        tradedIdsRecord.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        for (final TradedIdsRecordDecoder.KeysDecoder entry : tradedIdsRecord.keys())
+        {
+            restore.tradedId(tradedIdsRecord.evictedSecond(), entry.key());
+        }
     }
 
     private void onTransfer(final DirectBuffer buffer, final int body)

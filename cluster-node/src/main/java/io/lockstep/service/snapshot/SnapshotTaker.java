@@ -72,6 +72,8 @@ import io.lockstep.sbe.snapshot.ProofCounterRecordEncoder;
 import io.lockstep.sbe.snapshot.SiteRecordEncoder;
 import io.lockstep.sbe.snapshot.SnapshotBeginEncoder;
 import io.lockstep.sbe.snapshot.SnapshotEndEncoder;
+import io.lockstep.sbe.snapshot.TradedIdsRecordEncoder;
+import io.lockstep.sbe.snapshot.TradedIdsRecordEncoder.KeysEncoder;
 import io.lockstep.sbe.snapshot.TrailingRemainderRecordEncoder;
 import io.lockstep.sbe.snapshot.TrailingStopRecordEncoder;
 import io.lockstep.sbe.snapshot.TransferRecordEncoder;
@@ -110,6 +112,7 @@ public final class SnapshotTaker implements StateVisitor
     private final OrderRecordEncoder orderRecord = new OrderRecordEncoder();
     private final ClosedOrderRecordEncoder closedOrderRecord = new ClosedOrderRecordEncoder();
     private final ClosedOrderStepsRecordEncoder closedOrderStepsRecord = new ClosedOrderStepsRecordEncoder();
+    private final TradedIdsRecordEncoder tradedIdsRecord = new TradedIdsRecordEncoder();
     private final TransferRecordEncoder transferRecord = new TransferRecordEncoder();
     private final PendingWithdrawalRecordEncoder pendingWithdrawalRecord = new PendingWithdrawalRecordEncoder();
     private final FeeRecordEncoder feeRecord = new FeeRecordEncoder();
@@ -459,6 +462,20 @@ public final class SnapshotTaker implements StateVisitor
         {
             messageHeader.blockLength(blockLength);
             buffer().putByte(body() + ClosedOrderRecordEncoder.BLOCK_LENGTH, (byte)order.chainRole().code());
+        }
+        claim.commit();
+    }
+
+    @Override
+    public void onTradedIds(final long evictedSecond, final long[] keys, final int count)
+    {
+        claim(TradedIdsRecordEncoder.BLOCK_LENGTH + KeysEncoder.sbeHeaderSize() + count * KeysEncoder.sbeBlockLength());
+        final KeysEncoder entries = tradedIdsRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .evictedSecond(evictedSecond)
+            .keysCount(count);
+        for (int i = 0; i < count; i++)
+        {
+            entries.next().key(keys[i]);
         }
         claim.commit();
     }

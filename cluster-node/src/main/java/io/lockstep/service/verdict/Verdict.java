@@ -32,8 +32,8 @@ public final class Verdict
     public int affectedOrders;
     public boolean isDuplicate;
     /**
-     * Whether the command places an order and is deduplicated by its own fields, including its request time, instead of
-     * by an idempotency key.
+     * Whether the command places or moves an order and is deduplicated by its own fields, including its request time,
+     * instead of by an idempotency key.
      */
     public boolean isNewOrder;
     /** Whether the command replaces quotes and is deduplicated by its own fields. */

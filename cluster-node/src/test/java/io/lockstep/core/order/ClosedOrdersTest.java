@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Random;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
@@ -27,7 +28,9 @@ class ClosedOrdersTest
     private static final int CHECKED = 40_000;
 
     private final SampleOrders samples = new SampleOrders(ACCOUNTS);
-    private final ClosedOrders closed = new ClosedOrders(samples.ubs, samples.referenceData, samples.memory);
+    private final BitSet evicted = new BitSet();
+    private final ClosedOrders closed = new ClosedOrders(
+        samples.ubs, samples.referenceData, samples.memory, (order) -> evicted.set((int)order.fingerprint()));
     private final RequestId id = new RequestId();
 
     /** Of each order: its account, how many that account had ended before, when it was asked for. */
@@ -159,6 +162,7 @@ class ClosedOrdersTest
         Arrays.fill(latestNs, NULL_VALUE);
         for (int index = 0; index < count; index++)
         {
+            assertEquals(!isRemembered(index, count), evicted.get(index));
             if (!isRemembered(index, count))
             {
                 latestNs[owners[index]] = Math.max(latestNs[owners[index]], requestTimesNs[index]);

@@ -136,6 +136,15 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
+    public void onTradedIds(final long evictedSecond, final long[] keys, final int count)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            restore.tradedId(evictedSecond, keys[i]);
+        }
+    }
+
+    @Override
     public void onTransfer(
         final long accountId,
         final RequestId transferId,

@@ -15,6 +15,8 @@ final class Limits
     final int maxOpenOrders = (int)of("MAX_OPEN_ORDERS");
     final int maxClosedOrders = (int)of("MAX_CLOSED_ORDERS");
     final int minClosedOrdersPerAccount = (int)of("MIN_CLOSED_ORDERS_PER_ACCOUNT");
+    final int maxTradedIds = (int)of("MAX_TRADED_IDS");
+    final long tradedIdMemoryNs = of("TRADED_ID_MEMORY_NS");
     final int maxTransfers = (int)of("MAX_TRANSFERS");
     final int maxPendingWithdrawals = (int)of("MAX_PENDING_WITHDRAWALS");
     final int maxFeeRates = (int)of("MAX_FEE_RATES");

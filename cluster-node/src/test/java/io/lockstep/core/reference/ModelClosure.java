@@ -85,6 +85,7 @@ final class ModelClosure
     {
         checkOpen();
         lag.check();
+        orders.checkRoomForTradedIds();
     }
 
     /** After a restore, a gateway can only stop things. */

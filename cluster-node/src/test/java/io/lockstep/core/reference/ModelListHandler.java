@@ -87,7 +87,7 @@ final class ModelListHandler
             orders.openLists().stream().anyMatch(
                 list -> list.account() == account && list.clientListId().equals(clientListId)),
             RejectCode.DUPLICATE_CLIENT_ORDER_ID);
-        desk.checkMayOrder(account, listed.get(0).requestTimeNs, nowNs, listed.size());
+        desk.checkMayOrder(account, listed, nowNs);
         Refused.when(desk.isFull(listed.size()), RejectCode.BUSY);
         final ModelInstrument instrument = catalog.instrument(command.instrumentId);
         final List<ModelOrder> checked = checkOrders(sized(command), account, instrument, nowNs);

@@ -72,7 +72,7 @@ final class ModelOrderHandler
         {
             return Answer.duplicate(known);
         }
-        checkMayOrder(account, command.requestTimeNs, nowNs, 1);
+        checkMayOrder(account, List.of(command), nowNs);
         Refused.when(isFull(1), RejectCode.BUSY);
         final ModelOrder order =
             order(command, account, catalog.instrument(command.instrumentId), command.side, fields, nowNs);
@@ -138,7 +138,7 @@ final class ModelOrderHandler
             settlement.close(filled, OrderStatus.CANCELED, CloseReason.REDUCED_TO_FILLED);
             return Answer.done();
         }
-        checkMayOrder(account, replacement.requestTimeNs, nowNs, 1);
+        checkMayOrder(account, List.of(replacement), nowNs);
         final ModelOrder replaced = openOrder(target);
         Refused.when(
             OrderType.LIMIT != replacement.orderType && OrderType.LIMIT_MAKER != replacement.orderType,
@@ -402,17 +402,19 @@ final class ModelOrderHandler
         return known;
     }
 
-    void checkMayOrder(
-        final ModelAccount account, final long requestTimeNs, final long nowNs, final int orderCount)
+    void checkMayOrder(final ModelAccount account, final List<PlaceOrder> commands, final long nowNs)
     {
+        final long requestTimeNs = commands.get(0).requestTimeNs;
         final boolean isForgotten = NULL_VALUE != account.forgottenRequestTimeNs &&
             requestTimeNs <= account.forgottenRequestTimeNs;
         Refused.when(
             NULL_VALUE == requestTimeNs || isForgotten || requestTimeNs > nowNs + limits.maxRequestTimeAheadNs,
             RejectCode.STALE_REQUEST);
+        orders.checkUntraded(commands.get(0), account);
         catalog.closure.checkTrading();
         Refused.when(AccountStatus.ACTIVE != account.status, RejectCode.ACCOUNT_NOT_ACTIVE);
-        rates.check(account.accountId, nowNs, orderCount);
+        rates.check(account.accountId, nowNs, commands.size());
+        commands.forEach(command -> orders.checkUntraded(command, account));
     }
 
     boolean isFull(final int count)

@@ -1,8 +1,11 @@
 package io.lockstep.core.reference;
 
+import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.RejectCode;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** The reference model's open and retained closed orders, by id. */
 final class ModelOrders
@@ -20,15 +24,41 @@ final class ModelOrders
     final Map<Long, ModelOrder> open = new TreeMap<>();
     /** In the order in which they closed. */
     final Map<Long, ModelOrder> closed = new LinkedHashMap<>();
+    /** The evicted orders that have traded, oldest first. */
+    final List<TradedId> tradedIds = new ArrayList<>();
     private final Map<String, ModelOrder> byClientId = new HashMap<>();
     private final Limits limits;
     private long endedCount;
+    private long second;
     long nextOrderId = 1;
     long nextTradeId = 1;
 
     ModelOrders(final Limits limits)
     {
         this.limits = limits;
+    }
+
+    record TradedId(long evictedSecond, long accountId, String clientOrderId, boolean isReusable)
+    {
+    }
+
+    void advanceTime(final long nowNs)
+    {
+        second = TimeUnit.NANOSECONDS.toSeconds(nowNs);
+        tradedIds.removeIf(id -> TimeUnit.SECONDS.toNanos(second - id.evictedSecond) > limits.tradedIdMemoryNs);
+    }
+
+    void checkUntraded(final PlaceOrder command, final ModelAccount account)
+    {
+        final String clientOrderId = command.clientOrderId.toString();
+        Refused.when(!command.isIdFreedByClose && tradedIds.stream().anyMatch(id -> id.accountId == account.accountId &&
+            id.clientOrderId.equals(clientOrderId) && !(id.isReusable && command.mayReuseId)),
+            RejectCode.DUPLICATE_CLIENT_ORDER_ID);
+    }
+
+    void checkRoomForTradedIds()
+    {
+        Refused.when(tradedIds.size() >= limits.maxTradedIds, RejectCode.BUSY);
     }
 
     void add(final ModelOrder order)
@@ -121,6 +151,11 @@ final class ModelOrders
     private void forget(final ModelOrder order)
     {
         closed.remove(order.orderId);
+        if (limits.featureLevel >= 9 && order.cum > 0)
+        {
+            tradedIds.add(
+                new TradedId(second, order.account.accountId, order.clientOrderId, order.endReason.isCancelByOwner()));
+        }
         forgetId(order);
     }
 

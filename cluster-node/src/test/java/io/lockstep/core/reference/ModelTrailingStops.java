@@ -35,7 +35,7 @@ final class ModelTrailingStops
         {
             return Answer.duplicate(known);
         }
-        desk.checkMayOrder(account, command.requestTimeNs, nowNs, 1);
+        desk.checkMayOrder(account, List.of(command), nowNs);
         Refused.when(desk.isFull(1), RejectCode.BUSY);
         final ModelInstrument instrument = catalog.instrument(command.instrumentId);
         checkDistance(command, stop.trailingBps);

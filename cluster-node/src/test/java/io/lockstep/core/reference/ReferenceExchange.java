@@ -96,6 +96,7 @@ public final class ReferenceExchange
         approvals.nowNs = nowNs;
         closure.lag.nowNs = nowNs;
         money.advanceTime(nowNs, timestampNs);
+        orders.advanceTime(nowNs);
         desk.expire(nowNs);
         countdowns.end(nowNs);
     }

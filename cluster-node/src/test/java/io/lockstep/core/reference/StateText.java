@@ -10,9 +10,11 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderState;
+import io.lockstep.core.order.TradedIdLog;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.ContingencyType;
+import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
@@ -29,6 +31,7 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 final class StateText implements StateVisitor
 {
     private final List<String> lines = new ArrayList<>();
+    private final List<String> tradedIds = new ArrayList<>();
     private final boolean hasMemory;
 
     private StateText(final boolean hasMemory)
@@ -42,7 +45,7 @@ final class StateText implements StateVisitor
         final StateText text = new StateText(hasMemory);
         text.showIds(machine.nextOrderId(), machine.nextTradeId());
         machine.visit(text);
-        return text.lines;
+        return text.allLines();
     }
 
     static List<String> of(final ReferenceExchange exchange, final boolean hasMemory)
@@ -50,7 +53,14 @@ final class StateText implements StateVisitor
         final StateText text = new StateText(hasMemory);
         text.showIds(exchange.orders.nextOrderId, exchange.orders.nextTradeId);
         text.show(exchange);
-        return text.lines;
+        return text.allLines();
+    }
+
+    /** One close can evict two orders, and their sequence within the second decides nothing. */
+    private List<String> allLines()
+    {
+        tradedIds.stream().sorted().forEach(lines::add);
+        return lines;
     }
 
     private void showIds(final long nextOrderId, final long nextTradeId)
@@ -113,6 +123,15 @@ final class StateText implements StateVisitor
         if (hasMemory)
         {
             add(new Line("CLOSED").with("request", order.requestTimeNs()).with("order", CoreTarget.text(order)));
+        }
+    }
+
+    @Override
+    public void onTradedIds(final long evictedSecond, final long[] keys, final int count)
+    {
+        for (int i = 0; i < count && hasMemory; i++)
+        {
+            tradedIds.add(new Line("TRADED_ID").with("second", evictedSecond).with("key", keys[i]).toString());
         }
     }
 
@@ -361,6 +380,12 @@ final class StateText implements StateVisitor
     {
         exchange.orders.closedInOrder().forEach(
             order -> add(new Line("CLOSED").with("request", order.requestTimeNs).with("order", order.stateText())));
+        for (final ModelOrders.TradedId id : exchange.orders.tradedIds)
+        {
+            final long hash =
+                new RequestId().set(id.clientOrderId()).hash(id.accountId() ^ Hashing64.finish(exchange.chainId));
+            onTradedIds(id.evictedSecond(), new long[]{ TradedIdLog.key(hash, id.isReusable()) }, 1);
+        }
         for (final ModelMoney.Record record : exchange.money.records())
         {
             add(new Line("TRANSFER").with("account", record.accountId()).with("id", record.transferId())

@@ -28,6 +28,7 @@ class SmallLimitsTest
         limit("MAX_OPEN_ORDERS = 12_000_000", "MAX_OPEN_ORDERS = 20"),
         limit("MAX_CLOSED_ORDERS = 262_144", "MAX_CLOSED_ORDERS = 150"),
         limit("MIN_CLOSED_ORDERS_PER_ACCOUNT = 8", "MIN_CLOSED_ORDERS_PER_ACCOUNT = 3"),
+        limit("MAX_TRADED_IDS = 32_000_000", "MAX_TRADED_IDS = 16"),
         limit("MAX_TRANSFERS = 4_000_000", "MAX_TRANSFERS = 25"),
         limit("MAX_PENDING_WITHDRAWALS = 1_000_000", "MAX_PENDING_WITHDRAWALS = 5"),
         limit("MAX_APPROVALS = 4_096", "MAX_APPROVALS = 4"),
@@ -51,8 +52,8 @@ class SmallLimitsTest
     void shouldRefuseAtEveryBoundAndGoOn()
     {
         assertEquals(
-            "[ACCOUNT, ADJUST, DECIDE, DEPOSIT, FEES, HOLD, PLACE, PLACE_LIST, PLACE_TRAILING, PUT_KEY, QUOTES, " +
-            "REVOKE_KEY, TRANSFER, WITHDRAW]",
+            "[ACCOUNT, ADJUST, DECIDE, DEPOSIT, FEES, HOLD, MOVE, PLACE, PLACE_LIST, PLACE_TRAILING, PUT_KEY, " +
+            "QUOTES, REPLACE, REVOKE_KEY, TRANSFER, WITHDRAW]",
             busyCommands("small-limits", SMALL), "commands that were answered BUSY");
     }
 

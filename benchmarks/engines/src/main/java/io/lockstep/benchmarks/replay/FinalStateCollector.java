@@ -210,6 +210,11 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
+    public void onTradedIds(final long evictedSecond, final long[] keys, final int count)
+    {
+    }
+
+    @Override
     public void onTransfer(
         final long accountId,
         final RequestId transferId,

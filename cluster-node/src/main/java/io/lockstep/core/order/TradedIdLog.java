@@ -1,0 +1,243 @@
+package io.lockstep.core.order;
+
+import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.Invariants;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Remembers the client order ids of evicted orders that have traded, so that a retry with a new request time cannot
+ * trade again. An id leaves by its age alone, so no account can shorten the time for another. At the capacity the core
+ * rejects new orders instead.
+ * <p>
+ * An entry is a key: the salted 64-bit hash of the account and the id, whose lowest bit is replaced by a flag. The keys
+ * form a queue of pages, so the memory follows the largest size, and not the capacity. A bucket holds the position of
+ * its latest key, and each key links to the previous one. A chain ends at the first position that has left the queue,
+ * so an expiry never updates the index.
+ */
+public final class TradedIdLog
+{
+    private static final long NS_PER_S = TimeUnit.SECONDS.toNanos(1);
+    private static final int RETENTION_S = (int)(ExchangeLimits.TRADED_ID_MEMORY_NS / NS_PER_S);
+    private static final int SECOND_MASK = ceilingPowerOfTwo(RETENTION_S + 1) - 1;
+    /** The owner has cancelled the rest of the order, so a command may ask to use its id again. */
+    private static final long REUSABLE = 1;
+
+    private static final int PAGE_SHIFT = 12;
+    private static final int PAGE_KEYS = 1 << PAGE_SHIFT;
+    private static final int PAGE_LENGTH = PAGE_KEYS * (Long.BYTES + Integer.BYTES);
+    /** Open orders still close at the capacity, and each close evicts at most two orders. */
+    private static final int MAX_PAGES =
+        ceilingPowerOfTwo((ExchangeLimits.MAX_TRADED_IDS + 2 * ExchangeLimits.MAX_OPEN_ORDERS) / PAGE_KEYS + 3);
+    private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 8);
+    /** Keys are indexed in batches of this size, so that their cache misses overlap. */
+    private static final int BATCH = 32;
+
+    /** Each page has its keys, then their links. */
+    private final OffHeapMemory pages = new OffHeapMemory(PAGE_LENGTH);
+    /** It is never cleared. A stray position is outside the queue, or leads to keys that do not match. */
+    private final OffHeapMemory buckets = new OffHeapMemory((long)BUCKETS * Integer.BYTES);
+    private final int[] pageTable = new int[MAX_PAGES];
+    private final int[] freePages = new int[MAX_PAGES];
+    private final int[] countsBySecond = new int[SECOND_MASK + 1];
+    private final int[] unlistedBuckets = new int[BATCH];
+    private int pageCount;
+    private int freePageCount;
+    private int unlistedCount;
+    /** Positions wrap around, so only their differences are compared. Fresh buckets hold 0, which precedes the head. */
+    private int head = PAGE_KEYS;
+    private int tail = PAGE_KEYS;
+    private int restoredCount;
+    private long second;
+    private long secondStartNs;
+
+    /** Receives the keys of one second of cluster time, or a part of them. */
+    public interface KeyConsumer
+    {
+        void accept(long second, long[] keys, int count);
+    }
+
+    private static int ceilingPowerOfTwo(final int value)
+    {
+        return Integer.highestOneBit(2 * value - 1);
+    }
+
+    /** Returns the key of an order, given the hash of its account and its client order id. */
+    public static long key(final long idHash, final boolean isReusable)
+    {
+        return isReusable ? idHash | REUSABLE : idHash & ~REUSABLE;
+    }
+
+    public int size()
+    {
+        return tail - head;
+    }
+
+    public boolean isFull()
+    {
+        return size() >= ExchangeLimits.MAX_TRADED_IDS;
+    }
+
+    /** Whether a key came from a snapshot. What the accounts derive from their retained orders does not cover it. */
+    boolean hasRestoredKeys()
+    {
+        return restoredCount > 0;
+    }
+
+    /** Expires the keys that are older than the retention, in whole seconds. */
+    public void advanceTime(final long nowNs)
+    {
+        if (nowNs - secondStartNs >= NS_PER_S)
+        {
+            beginSecond(nowNs / NS_PER_S);
+        }
+    }
+
+    private void beginSecond(final long newSecond)
+    {
+        listLatest();
+        for (long old = second - RETENTION_S; old <= second && old < newSecond - RETENTION_S; old++)
+        {
+            removeOldest(countsBySecond[(int)old & SECOND_MASK]);
+            countsBySecond[(int)old & SECOND_MASK] = 0;
+        }
+        second = newSecond;
+        secondStartNs = newSecond * NS_PER_S;
+    }
+
+    private void removeOldest(final int count)
+    {
+        final int pagesLeft = ((head & PAGE_KEYS - 1) + count) >>> PAGE_SHIFT;
+        for (int i = 0; i < pagesLeft; i++)
+        {
+            freePages[freePageCount++] = pageTable[pageSlot(head + i * PAGE_KEYS)];
+        }
+        head += count;
+        restoredCount = Math.max(0, restoredCount - count);
+    }
+
+    void add(final long key)
+    {
+        append(second, key);
+    }
+
+    /** Adds a key of a snapshot. The time must be restored first, and the keys must come oldest first. */
+    public void restore(final long evictedSecond, final long key)
+    {
+        Invariants.require(
+            evictedSecond <= second && evictedSecond >= second - RETENTION_S, "a restored id has not expired");
+        append(evictedSecond, key);
+        restoredCount++;
+    }
+
+    private void append(final long evictedSecond, final long key)
+    {
+        if (0 == (tail & PAGE_KEYS - 1))
+        {
+            pageTable[pageSlot(tail)] = newPage();
+        }
+        pages.putLong(keyOffset(tail++), key);
+        countsBySecond[(int)evictedSecond & SECOND_MASK]++;
+        unlistedBuckets[unlistedCount++] = bucket(key);
+        if (BATCH == unlistedCount)
+        {
+            buckets.prefetch(unlistedBuckets, BATCH, Integer.BYTES);
+            listLatest();
+        }
+    }
+
+    private int newPage()
+    {
+        if (freePageCount > 0)
+        {
+            return freePages[--freePageCount];
+        }
+        Invariants.require(pageCount < MAX_PAGES, "no order was placed at the capacity of traded ids");
+        pages.ensure((pageCount + 1L) * PAGE_LENGTH);
+        return pageCount++;
+    }
+
+    private void listLatest()
+    {
+        for (int i = 0; i < unlistedCount; i++)
+        {
+            final int position = tail - unlistedCount + i;
+            final long bucketOffset = (long)unlistedBuckets[i] * Integer.BYTES;
+            pages.putInt(linkOffset(position), buckets.getInt(bucketOffset));
+            buckets.putInt(bucketOffset, position);
+        }
+        unlistedCount = 0;
+    }
+
+    /** @param mayReuseId whether the command may use the id of an order that its owner has cancelled. */
+    boolean contains(final long idHash, final boolean mayReuseId)
+    {
+        listLatest();
+        int later = tail;
+        int position = buckets.getInt((long)bucket(idHash) * Integer.BYTES);
+        while (Integer.compareUnsigned(position - head, later - head) < 0)
+        {
+            final long key = pages.getLong(keyOffset(position));
+            if (key == key(idHash, false) || (!mayReuseId && key == key(idHash, true)))
+            {
+                return true;
+            }
+            later = position;
+            position = pages.getInt(linkOffset(position));
+        }
+        return false;
+    }
+
+    /** Prefetches the buckets of ids, given the upper halves of their hashes. */
+    void prefetch(final int[] idHashes, final int count)
+    {
+        if (head != tail)
+        {
+            buckets.prefetch(idHashes, count, Integer.BYTES);
+        }
+    }
+
+    /** Passes all keys, oldest first, in an array that they are copied to. */
+    public void forEach(final long[] keys, final KeyConsumer consumer)
+    {
+        int position = head;
+        for (long evicted = second - RETENTION_S; evicted <= second; evicted++)
+        {
+            for (int left = countsBySecond[(int)evicted & SECOND_MASK]; left > 0; left -= keys.length)
+            {
+                final int count = Math.min(left, keys.length);
+                for (int i = 0; i < count; i++)
+                {
+                    keys[i] = pages.getLong(keyOffset(position++));
+                }
+                consumer.accept(evicted, keys, count);
+            }
+        }
+    }
+
+    private static int bucket(final long key)
+    {
+        return (int)(key >>> Integer.SIZE) & BUCKETS - 1;
+    }
+
+    private static int pageSlot(final int position)
+    {
+        return position >>> PAGE_SHIFT & MAX_PAGES - 1;
+    }
+
+    private long pageOffset(final int position)
+    {
+        return (long)pageTable[pageSlot(position)] * PAGE_LENGTH;
+    }
+
+    private long keyOffset(final int position)
+    {
+        return pageOffset(position) + (position & PAGE_KEYS - 1) * Long.BYTES;
+    }
+
+    private long linkOffset(final int position)
+    {
+        return pageOffset(position) + PAGE_KEYS * Long.BYTES + (position & PAGE_KEYS - 1) * Integer.BYTES;
+    }
+}

@@ -1,0 +1,91 @@
+package io.lockstep.core.order;
+
+import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.Hashing64;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class TradedIdLogTest
+{
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETENTION_S = ExchangeLimits.TRADED_ID_MEMORY_NS / SECOND_NS;
+
+    private final TradedIdLog log = new TradedIdLog();
+
+    private record Entry(long second, long key)
+    {
+    }
+
+    @Test
+    void shouldKnowExactlyTheKeysOfTheLastThreeMinutes()
+    {
+        final long seed = Long.getLong("lockstep.seed", 1);
+        System.out.println("TradedIdLogTest -Dlockstep.seed=" + seed);
+        final Random random = new Random(seed);
+        final Deque<Entry> kept = new ArrayDeque<>();
+        long nowNs = 0;
+        for (int step = 0; step < 400; step++)
+        {
+            nowNs += random.nextLong((0 == step % 50 ? 300 : 20) * SECOND_NS);
+            log.advanceTime(nowNs);
+            while (!kept.isEmpty() && kept.peek().second < nowNs / SECOND_NS - RETENTION_S)
+            {
+                assertFalse(log.contains(kept.remove().key, false), "an expired key");
+            }
+            for (int left = random.nextInt(0 == step % 7 ? 9_000 : 40); left > 0; left--)
+            {
+                // Few buckets make long chains, which end at expired keys.
+                kept.add(new Entry(nowNs / SECOND_NS, random.nextLong() >>> 22));
+                log.add(kept.peekLast().key);
+            }
+            assertEquals(List.copyOf(kept), entries());
+            if (0 == step % 10)
+            {
+                kept.forEach((entry) -> assertTrue(log.contains(entry.key, false), "a kept key"));
+                kept.forEach((entry) -> assertEquals(0 == (entry.key & 1), log.contains(entry.key, true)));
+            }
+        }
+    }
+
+    @Test
+    void shouldForgetNothingAtItsCapacity()
+    {
+        log.advanceTime(SECOND_NS);
+        for (int i = 0; i < ExchangeLimits.MAX_TRADED_IDS - 1; i++)
+        {
+            log.add(Hashing64.finish(i));
+        }
+        assertFalse(log.isFull());
+        log.add(1);
+        assertTrue(log.isFull());
+
+        log.add(2);
+        log.advanceTime((RETENTION_S + 2) * SECOND_NS - 1);
+        assertTrue(log.contains(Hashing64.finish(1), false) && log.contains(2, false));
+        log.advanceTime((RETENTION_S + 2) * SECOND_NS);
+        assertEquals(0, log.size());
+    }
+
+    private List<Entry> entries()
+    {
+        final List<Entry> entries = new ArrayList<>();
+        log.forEach(new long[100], (second, keys, count) ->
+        {
+            for (int i = 0; i < count; i++)
+            {
+                entries.add(new Entry(second, keys[i]));
+            }
+        });
+        return entries;
+    }
+}
