@@ -1,6 +1,6 @@
 package io.lockstep.core.simulation;
 
-import io.lockstep.core.simulation.CoreBuild.Patch;
+import io.lockstep.core.simulation.PatchedBuild.Patch;
 
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -23,7 +23,7 @@ class MutationCheckTest
     private static final int SEEDS = 6;
     private static final int COMMANDS = 4_000;
 
-    private static String caughtByOracle(final CoreBuild core)
+    private static String caughtByOracle(final PatchedBuild core)
     {
         for (long seed = 1; seed <= SEEDS; seed++)
         {
@@ -36,7 +36,7 @@ class MutationCheckTest
         return null;
     }
 
-    private static String caughtByScenarios(final CoreBuild core)
+    private static String caughtByScenarios(final PatchedBuild core)
     {
         return (String)core.call(SCENARIOS, "firstFailure");
     }
@@ -46,7 +46,7 @@ class MutationCheckTest
     void shouldFindThePlaceOfEveryBug()
     {
         assertEquals(List.of(), Mutants.ALL.values().stream().flatMap(List::stream)
-            .filter(patch -> !CoreBuild.applies(patch)).toList(), "patches that no longer apply");
+            .filter(patch -> !PatchedBuild.applies(patch)).toList(), "patches that no longer apply");
     }
 
     @Test
@@ -54,7 +54,7 @@ class MutationCheckTest
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldFindNothingInTheCoreThatShips()
     {
-        final CoreBuild core = CoreBuild.of("none", List.of(), false);
+        final PatchedBuild core = PatchedBuild.ofCore("none", List.of(), false);
         assertNull(caughtByScenarios(core));
         assertNull(core.call(ORACLE, "firstDifference", 1L, COMMANDS));
     }
@@ -72,8 +72,8 @@ class MutationCheckTest
         {
             if (null == only || only.equals(mutant.getKey()))
             {
-                final CoreBuild core =
-                    CoreBuild.of(mutant.getKey().replace(' ', '-'), mutant.getValue(), false);
+                final PatchedBuild core =
+                    PatchedBuild.ofCore(mutant.getKey().replace(' ', '-'), mutant.getValue(), false);
                 final String oracle = caughtByOracle(core);
                 final String finding = null == oracle ? caughtByScenarios(core) : oracle;
                 System.out.println("planted: " + mutant.getKey() + "\n  caught by: " + finding);

@@ -1,6 +1,6 @@
 package io.lockstep.core.simulation;
 
-import io.lockstep.core.simulation.CoreBuild.Patch;
+import io.lockstep.core.simulation.PatchedBuild.Patch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +71,7 @@ class SmallLimitsTest
 
     private static String busyCommands(final String name, final List<Patch> limits)
     {
-        final CoreBuild core = CoreBuild.of(name, limits, true);
+        final PatchedBuild core = PatchedBuild.ofCore(name, limits, true);
         final Map<String, Long> busy = new TreeMap<>();
         for (final long seed : SEEDS)
         {

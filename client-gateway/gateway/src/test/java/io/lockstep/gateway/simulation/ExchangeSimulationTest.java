@@ -1,38 +1,39 @@
 package io.lockstep.gateway.simulation;
 
-import io.lockstep.gateway.report.OpenOrderTracker;
-import io.lockstep.sbe.common.Side;
-import org.agrona.IoUtil;
+import io.lockstep.core.simulation.PatchedBuild;
+import io.lockstep.core.simulation.PatchedBuild.Patch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * The real client, service, gateway agent and payout fence on one thread and one clock. Leaders fail, clients and the
- * gateway pause, and the standby is promoted. {@code -Dlockstep.seed} is the first seed, and {@code -Dlockstep.seeds}
- * their number.
- */
+/** {@code -Dlockstep.seed} is the first seed of the simulation, and {@code -Dlockstep.seeds} their number. */
 class ExchangeSimulationTest
 {
-    private static final long DEFAULT_SEEDS = 60;
+    private static final long DEFAULT_SEEDS = 100;
     private static final long FIRST_SEED = Long.getLong("lockstep.seed", 1);
     private static final long SEEDS = Long.getLong("lockstep.seeds", DEFAULT_SEEDS);
-    private static final int FAULTY_STEPS = 800;
-    /** Longer than the longest pause and the retries of a snapshot together. */
-    private static final long SETTLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(300);
-    private static final long[] PAUSES_MS = {300, 3_000, 13_000, 70_000};
+    private static final long SEEDS_PER_BUG = 2_000;
+    private static final Path ROOT = Path.of(System.getProperty("basedir", ""), "../..");
+    /** A seed has a few hundred commands, which must be enough to evict closed orders and verdicts. */
+    private static final List<Patch> SMALL = List.of(
+        new Patch(PlantedBug.NODE + "core/order/ClosedOrders.java", "= ExchangeLimits.MAX_CLOSED_ORDERS", "= 16"),
+        new Patch(PlantedBug.NODE + "service/verdict/VerdictStore.java", "CAPACITY = 1 << 19", "CAPACITY = 64"));
+    private static final PatchedBuild SHIPPED = PatchedBuild.of("simulation", ROOT, SMALL);
 
     @TempDir
     private Path directory;
@@ -44,132 +45,50 @@ class ExchangeSimulationTest
         final Set<String> reached = new TreeSet<>();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
         {
-            run(seed).forEach((line) -> reached.add(line.split(" ")[0]));
+            run(SHIPPED, seed).forEach((line) -> reached.add(line.toString().split(" ")[0]));
             if (0 == seed % 1_000)
             {
                 System.out.println("seed " + seed + " has passed");
             }
         }
-        assertTrue(SEEDS < DEFAULT_SEEDS || reached.containsAll(Set.of(
-            "TRADE", "REPLACED", "unknown", "hold", "late", "snapshot", "UNAVAILABLE", "UNKNOWN_SEQUENCE", "paid")),
+
+        assertTrue(SEEDS < DEFAULT_SEEDS || reached.containsAll(Set.of("TRADE", "REPLACED", "unknown", "hold", "late",
+            "snapshot", "UNAVAILABLE", "UNKNOWN_SEQUENCE", "DUPLICATE_CLIENT_ORDER_ID", "STALE_REQUEST", "paid")),
             reached::toString);
     }
 
     @Test
     void shouldRepeatTheTraceOfASeed()
     {
-        assertEquals(run(FIRST_SEED), run(FIRST_SEED));
+        assertEquals(run(SHIPPED, FIRST_SEED), run(SHIPPED, FIRST_SEED));
     }
 
-    private List<String> run(final long seed)
+    @Test
+    void shouldFindThePlaceOfEveryBug()
     {
-        final SplittableRandom random = new SplittableRandom(seed);
-        final SimulatedCluster cluster = new SimulatedCluster(random);
-        final List<SimulatedFirm> firms = List.of(
-            new SimulatedFirm(cluster, random, 1001, Side.SELL), new SimulatedFirm(cluster, random, 1002, Side.BUY));
-        try (SimulatedGateway gateway = new SimulatedGateway(cluster, random, directory.resolve("" + seed)))
-        {
-            for (int step = 0; step < FAULTY_STEPS; step++)
-            {
-                // The first orders meet more faults, because no report has named a number yet.
-                injectFault(random.nextInt(step < 10 ? 40 : 1_500), random, cluster, gateway, firms);
-                step(cluster, gateway, firms, true);
-            }
-            settle(cluster, gateway, firms);
-            check(cluster, gateway, firms);
-            return Stream.concat(firms.stream().flatMap((firm) -> firm.trace.stream()),
-                Stream.of((0 == gateway.paidAmount ? "unpaid " : "paid ") + gateway.paidAmount)).toList();
-        }
-        catch (final AssertionError | RuntimeException ex)
-        {
-            throw new AssertionError("seed " + seed + ": " + ex + "; the firms' last callbacks: " + firms.stream()
-                .map((firm) -> firm.trace.subList(Math.max(0, firm.trace.size() - 12), firm.trace.size())).toList(),
-                ex);
-        }
-        finally
-        {
-            IoUtil.delete(directory.resolve("" + seed).toFile(), false);
-        }
+        assertEquals(
+            List.of(), Stream.of(PlantedBug.values()).filter((bug) -> !PatchedBuild.applies(ROOT, bug.patch)).toList());
     }
 
-    private static void injectFault(
-        final int fault, final SplittableRandom random, final SimulatedCluster cluster, final SimulatedGateway gateway,
-        final List<SimulatedFirm> firms)
+    @ParameterizedTest
+    @EnumSource
+    @Tag("system")
+    @Tag("slow")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldFindAPlantedBug(final PlantedBug bug)
     {
-        final long resumeNs =
-            cluster.nowNs + TimeUnit.MILLISECONDS.toNanos(PAUSES_MS[random.nextInt(PAUSES_MS.length)]);
-        if (fault < 6)
-        {
-            cluster.failOver();
-        }
-        else if (fault < 8)
-        {
-            firms.get(fault - 6).resumeNs = resumeNs;
-        }
-        else if (8 == fault)
-        {
-            gateway.resumeNs = resumeNs;
-        }
-        else if (100 == fault)
-        {
-            gateway.close();
-            cluster.restore();
-            gateway.start();
-        }
+        final PatchedBuild build =
+            PatchedBuild.of(bug.name(), ROOT, Stream.concat(SMALL.stream(), Stream.of(bug.patch)).toList());
+
+        final String finding = assertThrows(AssertionError.class,
+            () -> LongStream.rangeClosed(1, SEEDS_PER_BUG).forEach((seed) -> run(build, seed))).getMessage();
+
+        System.out.println(bug + ": " + finding.split(";")[0]);
+        assertTrue(finding.contains("AssertionFailedError"), "a broken promise, and no crash: " + finding);
     }
 
-    private static void step(
-        final SimulatedCluster cluster, final SimulatedGateway gateway, final List<SimulatedFirm> firms,
-        final boolean isTrading)
+    private List<?> run(final PatchedBuild build, final long seed)
     {
-        firms.stream().filter((firm) -> cluster.nowNs >= firm.resumeNs).forEach((firm) -> firm.step(isTrading));
-        if (cluster.nowNs >= gateway.resumeNs)
-        {
-            gateway.step(isTrading);
-        }
-        cluster.step();
-    }
-
-    /** Runs without faults until all have resumed, and the clients have been quiet for longer than any retry. */
-    private static void settle(
-        final SimulatedCluster cluster, final SimulatedGateway gateway, final List<SimulatedFirm> firms)
-    {
-        final long deadlineNs = cluster.nowNs + SETTLE_TIMEOUT_NS;
-        long busyNs = Math.max(gateway.resumeNs, Math.max(firms.get(0).resumeNs, firms.get(1).resumeNs));
-        for (busyNs = Math.max(busyNs, cluster.nowNs); cluster.nowNs - busyNs < TimeUnit.SECONDS.toNanos(10); )
-        {
-            assertTrue(cluster.nowNs < deadlineNs, "the clients do not settle");
-            step(cluster, gateway, firms, false);
-            if (firms.stream().anyMatch((firm) -> !isUpToDate(cluster, firm)))
-            {
-                busyNs = Math.max(busyNs, cluster.nowNs);
-            }
-        }
-    }
-
-    /** After a loss that the client has announced, only a snapshot brings the firm up to date. */
-    private static boolean isUpToDate(final SimulatedCluster cluster, final SimulatedFirm firm)
-    {
-        return 0 == firm.client.inFlight() && firm.client.isConnected() && !firm.awaitsSnapshot &&
-            (firm.hasLostReports || firm.lastSeq - firm.owed.size() == cluster.accountSeq(firm.accountId));
-    }
-
-    private static void check(
-        final SimulatedCluster cluster, final SimulatedGateway gateway, final List<SimulatedFirm> firms)
-    {
-        assertEquals(List.of(), cluster.doubledOrders);
-        for (final SimulatedFirm firm : firms)
-        {
-            assertFalse(firm.isHolding);
-            assertEquals(OpenOrderTracker.ordersIn(cluster.truth, firm.accountId), firm.orders.orders());
-            if (!firm.hasLostReports)
-            {
-                assertEquals(cluster.filledQuantities.getOrDefault(firm.accountId, 0L), firm.filledQuantity);
-            }
-        }
-        final long debitedAmount =
-            (1L << 60) - cluster.truth.account(SimulatedGateway.CUSTOMER).balance(SimulatedGateway.USDT).available();
-        assertEquals(0, debitedAmount & ~gateway.requestedAmount, "debited twice");
-        assertEquals(0, gateway.paidAmount & ~debitedAmount, "paid, but the customer still has the money");
+        return (List<?>)build.call(SimulationRunner.class.getName(), "run", seed, directory);
     }
 }

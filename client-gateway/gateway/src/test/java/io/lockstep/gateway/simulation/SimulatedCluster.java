@@ -57,6 +57,8 @@ final class SimulatedCluster implements ModelListener
     private final List<SimulatedLink> links = new ArrayList<>();
     private final Map<Long, Long> accountSeqs = new HashMap<>();
     private final Set<String> placedOrders = new HashSet<>();
+    private final Set<String> tradedOrders = new HashSet<>();
+    private final Set<String> renewedOrders = new HashSet<>();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private SimulatedNode leader;
@@ -79,7 +81,7 @@ final class SimulatedCluster implements ModelListener
         truth = new ReadModel();
         truth.listen(this);
         Stream.of(accountSeqs, filledQuantities).forEach(Map::clear);
-        placedOrders.clear();
+        Stream.of(placedOrders, tradedOrders).forEach(Set::clear);
         elect(0);
         leader.sessionIds().forEach((sessionId) -> commit(entry(Kind.CLOSE, sessionId, null)));
         staffSessionId = ++lastSessionId;
@@ -94,6 +96,12 @@ final class SimulatedCluster implements ModelListener
     long accountSeq(final long accountId)
     {
         return accountSeqs.getOrDefault(accountId, 0L);
+    }
+
+    /** Such a retry may place the order again, but only if it has closed without a trade. */
+    void onNewRequestTime(final long accountId, final String clientOrderId)
+    {
+        renewedOrders.add(accountId + clientOrderId);
     }
 
     SimulatedLink newLink(final String roles, final String accounts)
@@ -246,7 +254,9 @@ final class SimulatedCluster implements ModelListener
     @Override
     public void onOrder(final OrderInfo order, final OrderChange change)
     {
-        if (OrderChange.ACCEPTED == change && !placedOrders.add(order.accountId() + order.clientOrderId()))
+        final String name = order.accountId() + order.clientOrderId();
+        if (OrderChange.ACCEPTED == change && !placedOrders.add(name) &&
+            (tradedOrders.contains(name) || !renewedOrders.contains(name)))
         {
             doubledOrders.add(order.clientOrderId());
         }
@@ -255,6 +265,7 @@ final class SimulatedCluster implements ModelListener
     @Override
     public void onFill(final OrderInfo order, final AccountTrade fill)
     {
+        tradedOrders.add(order.accountId() + order.clientOrderId());
         filledQuantities.merge(order.accountId(), fill.trade().quantity(), Long::sum);
     }
 }

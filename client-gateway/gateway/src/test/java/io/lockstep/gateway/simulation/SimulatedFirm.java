@@ -5,6 +5,7 @@ import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.ReplaceRequest;
 import io.lockstep.gateway.report.OpenOrderTracker;
+import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.sbe.common.ExecType;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,6 +31,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class SimulatedFirm extends NoOpListener
 {
     private static final long PRICE = 5_000_000;
+    /** The stated window, less the time that a command may be in flight. */
+    private static final long RETRY_WINDOW_NS = TimeUnit.SECONDS.toNanos(170);
 
     final long accountId;
     final List<String> trace = new ArrayList<>();
@@ -46,6 +50,8 @@ final class SimulatedFirm extends NoOpListener
 
     private final Map<Long, OrderRequest> unanswered = new HashMap<>();
     private final Deque<OrderRequest> retries = new ArrayDeque<>();
+    private final List<OrderRequest> placed = new ArrayList<>();
+    private final SimulatedCluster cluster;
     private final SplittableRandom random;
     private final Side side;
     private boolean isGapAnnounced;
@@ -53,6 +59,7 @@ final class SimulatedFirm extends NoOpListener
 
     SimulatedFirm(final SimulatedCluster cluster, final SplittableRandom random, final long accountId, final Side side)
     {
+        this.cluster = cluster;
         this.random = random;
         this.accountId = accountId;
         this.side = side;
@@ -76,16 +83,47 @@ final class SimulatedFirm extends NoOpListener
         final long orderId = open.isEmpty() ? 0 : open.get(random.nextInt(open.size()));
         final long price = PRICE + random.nextInt(5);
         final long quantity = 1_000L * random.nextInt(1, 5);
-        switch (open.isEmpty() ? -1 : random.nextInt(8))
+        switch (open.isEmpty() ? -1 : random.nextInt(9))
         {
             case 0 -> client.cancelOrder(accountId, 1, orderId, null);
             case 1 -> client.moveOrder(accountId, 1, orderId, null, price);
             case 2 -> client.replaceOrder(new ReplaceRequest().accountId(accountId).instrumentId(1).orderId(orderId)
                 .price(price).quantity(quantity).clientOrderId("r" + ++orderCount));
-            default -> orderCount += send(new OrderRequest().accountId(accountId).instrumentId(1).side(side)
-                .price(price).quantity(quantity).clientOrderId("o" + orderCount)
-                .requestTimeNs(client.nextRequestTimeNs())) ? 1 : 0;
+            case 3 -> repeatOrder();
+            default -> place(new OrderRequest().accountId(accountId).instrumentId(1).side(side).price(price)
+                .quantity(quantity).clientOrderId("o" + orderCount).requestTimeNs(client.nextRequestTimeNs()));
         }
+    }
+
+    private void place(final OrderRequest order)
+    {
+        if (send(order))
+        {
+            placed.add(order);
+            orderCount++;
+        }
+    }
+
+    /** As after a crash: the firm sends an earlier order again, and may have lost its request time. */
+    private void repeatOrder()
+    {
+        final OrderRequest order = placed.get(random.nextInt(placed.size()));
+        if (random.nextBoolean())
+        {
+            send(order);
+        }
+        else if (cluster.nowNs - order.requestTimeNs() < RETRY_WINDOW_NS)
+        {
+            cluster.onNewRequestTime(accountId, order.clientOrderId().toString());
+            send(new OrderRequest().accountId(accountId).instrumentId(1).side(side).price(order.price())
+                .quantity(order.quantity()).clientOrderId(order.clientOrderId()));
+        }
+    }
+
+    @Override
+    public void onCommandResult(final CommandResultDecoder result)
+    {
+        trace.add(result.code().toString());
     }
 
     private boolean send(final OrderRequest order)

@@ -1,16 +1,15 @@
 package io.lockstep.core.simulation;
 
-import io.lockstep.core.ExchangeStateMachine;
 import org.agrona.IoUtil;
 
+import java.io.InputStream;
+import java.lang.reflect.InvocationTargetException;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -23,16 +22,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Compiles a patched copy of the core under {@code target/}, and loads it with its tests in a separate class loader.
- * The sources are not modified.
+ * Compiles patched copies of sources under {@code target/}, and loads them in a separate class loader, together with
+ * all other classes of the project and its tests. The sources are not modified.
  */
-final class CoreBuild extends URLClassLoader
+public final class PatchedBuild extends URLClassLoader
 {
-    private static final String CORE = "io.lockstep.core.";
-    /** The snapshot's codecs take the core as an argument, so they must be linked against the patched one. */
-    private static final String SERVICE = "io.lockstep.service.";
+    private static final String PROJECT = "io.lockstep.";
     private static final Path MODULE = Path.of(System.getProperty("basedir", ""));
-    private static final Path SOURCES = MODULE.resolve("src/main/java/io/lockstep/core");
+    private static final Path CORE = MODULE.resolve("src/main/java/io/lockstep/core");
 
     static
     {
@@ -42,18 +39,17 @@ final class CoreBuild extends URLClassLoader
     /**
      * Text to replace, that must be there exactly once.
      *
-     * @param file        below the core's package.
+     * @param file        relative to the folder of the build's sources.
      * @param text        to be replaced.
      * @param replacement of it.
      */
-    record Patch(String file, String text, String replacement)
+    public record Patch(String file, String text, String replacement)
     {
     }
 
-    private CoreBuild(final Path classes)
+    private PatchedBuild(final Path classes)
     {
-        super(new URL[]{url(classes), location(ExchangeStateMachine.class), location(CoreBuild.class)},
-            CoreBuild.class.getClassLoader());
+        super(new URL[]{url(classes)}, PatchedBuild.class.getClassLoader());
     }
 
     /**
@@ -63,17 +59,28 @@ final class CoreBuild extends URLClassLoader
      *                those.
      * @return the loader of the patched core.
      */
-    static CoreBuild of(final String name, final List<Patch> patches, final boolean isWhole)
+    static PatchedBuild ofCore(final String name, final List<Patch> patches, final boolean isWhole)
+    {
+        return of(name, CORE, patches, isWhole);
+    }
+
+    /** Compiles only the patched files, so a patched constant has no effect on other classes. */
+    public static PatchedBuild of(final String name, final Path root, final List<Patch> patches)
+    {
+        return of(name, root, patches, false);
+    }
+
+    private static PatchedBuild of(final String name, final Path root, final List<Patch> patches, final boolean isWhole)
     {
         try
         {
-            final Path folder = MODULE.resolve("target/core-builds").resolve(name);
+            final Path folder = MODULE.resolve("target/patched-builds").resolve(name);
             // What an earlier build left, of a class that is no longer patched, would be loaded before the core's own.
             IoUtil.delete(folder.toFile(), true);
             final Path sources = Files.createDirectories(folder.resolve("src"));
             final Path classes = Files.createDirectories(folder.resolve("classes"));
             final List<Path> files = new ArrayList<>();
-            for (final Map.Entry<String, String> patched : patched(patches).entrySet())
+            for (final Map.Entry<String, String> patched : patched(root, patches).entrySet())
             {
                 final Path file = sources.resolve(patched.getKey());
                 Files.createDirectories(file.getParent());
@@ -88,7 +95,7 @@ final class CoreBuild extends URLClassLoader
             {
                 compile(files, classes);
             }
-            return new CoreBuild(classes);
+            return new PatchedBuild(classes);
         }
         catch (final IOException ex)
         {
@@ -96,13 +103,13 @@ final class CoreBuild extends URLClassLoader
         }
     }
 
-    private static Map<String, String> patched(final List<Patch> patches) throws IOException
+    private static Map<String, String> patched(final Path root, final List<Patch> patches) throws IOException
     {
         final Map<String, String> texts = new LinkedHashMap<>();
         for (final Patch patch : patches)
         {
             final String before = texts.containsKey(patch.file) ? texts.get(patch.file) :
-                Files.readString(SOURCES.resolve(patch.file));
+                Files.readString(root.resolve(patch.file));
             if (!applies(patch, before))
             {
                 throw new AssertionError("a patch no longer applies, or in more than one place: " + patch);
@@ -121,9 +128,14 @@ final class CoreBuild extends URLClassLoader
     /** Whether its text is there exactly once. */
     static boolean applies(final Patch patch)
     {
+        return applies(CORE, patch);
+    }
+
+    public static boolean applies(final Path root, final Patch patch)
+    {
         try
         {
-            return applies(patch, Files.readString(SOURCES.resolve(patch.file)));
+            return applies(patch, Files.readString(root.resolve(patch.file)));
         }
         catch (final IOException ex)
         {
@@ -133,10 +145,10 @@ final class CoreBuild extends URLClassLoader
 
     private static void addRest(final List<Path> files, final List<Patch> patches) throws IOException
     {
-        try (Stream<Path> all = Files.walk(SOURCES))
+        try (Stream<Path> all = Files.walk(CORE))
         {
             all.filter(file -> file.toString().endsWith(".java"))
-                .filter(file -> patches.stream().noneMatch(patch -> file.equals(SOURCES.resolve(patch.file))))
+                .filter(file -> patches.stream().noneMatch(patch -> file.equals(CORE.resolve(patch.file))))
                 .forEach(files::add);
         }
     }
@@ -149,31 +161,12 @@ final class CoreBuild extends URLClassLoader
             compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8))
         {
             final List<String> options = List.of(
-                "-d", classes.toString(), "-proc:none", "-nowarn",
-                "-classpath", path(location(ExchangeStateMachine.class)) + System.getProperty("path.separator") +
-                System.getProperty("java.class.path"));
+                "-d", classes.toString(), "-proc:none", "-nowarn", "-classpath", System.getProperty("java.class.path"));
             if (!compiler.getTask(messages, manager, null, options, null, manager.getJavaFileObjectsFromPaths(files))
                 .call())
             {
-                throw new AssertionError("a patched core does not compile: " + messages);
+                throw new AssertionError("a patched source does not compile: " + messages);
             }
-        }
-    }
-
-    private static URL location(final Class<?> of)
-    {
-        return of.getProtectionDomain().getCodeSource().getLocation();
-    }
-
-    private static Path path(final URL url)
-    {
-        try
-        {
-            return Path.of(new URI(url.toString()));
-        }
-        catch (final URISyntaxException ex)
-        {
-            throw new IllegalArgumentException(ex);
         }
     }
 
@@ -189,28 +182,50 @@ final class CoreBuild extends URLClassLoader
         }
     }
 
-    /** The core and its tests are looked for here first, all else where it always is. */
+    /** Every class of the project is defined again, so that it links against the patched ones. */
     @Override
     protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException
     {
-        if (!name.startsWith(CORE) && !name.startsWith(SERVICE))
+        if (!name.startsWith(PROJECT))
         {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name))
         {
             final Class<?> loaded = findLoadedClass(name);
-            return null != loaded ? loaded : findClass(name);
+            return null != loaded ? loaded : define(name);
+        }
+    }
+
+    private Class<?> define(final String name) throws ClassNotFoundException
+    {
+        final String file = name.replace('.', '/') + ".class";
+        if (null != findResource(file))
+        {
+            return findClass(name);
+        }
+        try (InputStream in = getParent().getResourceAsStream(file))
+        {
+            if (null == in)
+            {
+                throw new ClassNotFoundException(name);
+            }
+            final byte[] bytes = in.readAllBytes();
+            return defineClass(name, bytes, 0, bytes.length);
+        }
+        catch (final IOException ex)
+        {
+            throw new ClassNotFoundException(name, ex);
         }
     }
 
     /**
      * @param className of a test class.
      * @param method    public, static.
-     * @param arguments of it: longs and ints.
+     * @param arguments of it, whose classes must not be of the project.
      * @return what it returned.
      */
-    Object call(final String className, final String method, final Object... arguments)
+    public Object call(final String className, final String method, final Object... arguments)
     {
         try
         {
@@ -222,6 +237,10 @@ final class CoreBuild extends URLClassLoader
                 }
             }
             throw new AssertionError(className + " has no " + method);
+        }
+        catch (final InvocationTargetException ex)
+        {
+            throw new AssertionError(ex.getCause().getMessage(), ex.getCause());
         }
         catch (final ReflectiveOperationException ex)
         {
