@@ -9,8 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds out whether the cluster is at feature level 8. No event states the level, so it sends a command of that level
- * which changes nothing. Thread-safe.
+ * Finds out whether the cluster is at feature level 8 or 9. Not every history has an event that states the level, so it
+ * sends a command of that level which changes nothing. Thread-safe.
  */
 public final class LevelProbe
 {
@@ -18,6 +18,7 @@ public final class LevelProbe
 
     private final AsyncClusterClient port;
     private volatile boolean isAtLevel8;
+    private volatile boolean isAtLevel9;
     private volatile long nextProbeNs = System.nanoTime();
 
     public LevelProbe(final AsyncClusterClient port)
@@ -48,6 +49,26 @@ public final class LevelProbe
         return port
             .submit(new Caller(Caller.Lane.CANCEL, accountId), command(accountId), null, Long.MAX_VALUE, handOff)
             .handle((outcome, error) -> null == outcome || onOutcome(outcome));
+    }
+
+    /** Completes on any thread, with true only if the cluster has shown that it is. */
+    public CompletableFuture<Boolean> isAtLevel9(final long accountId)
+    {
+        if (isAtLevel9)
+        {
+            return CompletableFuture.completedFuture(true);
+        }
+        final PlainCommand ofNoAsset =
+            new PlainCommand("ProbeLevel", accountId, false, (client) -> client.queryAsset(Integer.MAX_VALUE));
+        return port.submit(new Caller(Caller.Lane.CANCEL, accountId), ofNoAsset, null, Long.MAX_VALUE, Runnable::run)
+            .handle((outcome, error) ->
+            {
+                if (null != outcome && RejectCode.UNKNOWN_ASSET == outcome.reject())
+                {
+                    isAtLevel9 = true;
+                }
+                return isAtLevel9;
+            });
     }
 
     private boolean onOutcome(final Outcome outcome)

@@ -3,6 +3,8 @@ package io.lockstep.gateway.fix;
 /** A received message that is valid by its dictionary. The fields of its header can be read like the others. */
 public final class FixMessage extends FixFields
 {
+    private long seqNumsBeforeReset;
+
     FixMessage()
     {
     }
@@ -20,5 +22,16 @@ public final class FixMessage extends FixFields
     public long sendingTimeUs()
     {
         return timeUs(Tags.SENDING_TIME);
+    }
+
+    /** Returns a number that no other message of the connection has, even if its sequence numbers were reset. */
+    public long serialNumber()
+    {
+        return seqNumsBeforeReset + seqNum();
+    }
+
+    void seqNumsBeforeReset(final long count)
+    {
+        seqNumsBeforeReset = count;
     }
 }

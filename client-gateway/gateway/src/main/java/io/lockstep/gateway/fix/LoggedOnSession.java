@@ -124,22 +124,8 @@ final class LoggedOnSession implements FixSession
             sender.storeIn(journal, SessionKind.MARKET_DATA != kind);
         }
         final long expectedSeqNum = rules.onLogon(logon.seqNum(), isContinued ? journal.expectedSeqNum() : 1);
-        final FixWriter answer = message(MsgTypes.LOGON)
-            .add(Tags.ENCRYPT_METHOD, 0).add(Tags.HEART_BT_INT, logon.requiredLong(Tags.HEART_BT_INT));
-        if (FixProfile.BINANCE == profile)
-        {
-            answer.add(Tags.UUID, id);
-        }
-        else if (logon.isSet(Tags.RESET_SEQ_NUM_FLAG))
-        {
-            answer.add(Tags.RESET_SEQ_NUM_FLAG, true);
-        }
-        if (logon.has(Tags.NEXT_EXPECTED_MSG_SEQ_NUM))
-        {
-            answer.add(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, expectedSeqNum);
-        }
         final long answerSeqNum = sender.nextSeqNum();
-        sender.send(answer);
+        sender.send(newLogonAnswer(logon, expectedSeqNum));
         LOGGER.debug("{} logged on", this);
         application.onLogon();
         if (null != journal)
@@ -155,6 +141,25 @@ final class LoggedOnSession implements FixSession
         {
             rules.requestResend();
         }
+    }
+
+    FixWriter newLogonAnswer(final FixMessage request, final long expectedSeqNum)
+    {
+        final FixWriter answer = message(MsgTypes.LOGON)
+            .add(Tags.ENCRYPT_METHOD, 0).add(Tags.HEART_BT_INT, logon.requiredLong(Tags.HEART_BT_INT));
+        if (FixProfile.BINANCE == profile)
+        {
+            answer.add(Tags.UUID, id);
+        }
+        else if (request.isSet(Tags.RESET_SEQ_NUM_FLAG))
+        {
+            answer.add(Tags.RESET_SEQ_NUM_FLAG, true);
+        }
+        if (request.has(Tags.NEXT_EXPECTED_MSG_SEQ_NUM))
+        {
+            answer.add(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, expectedSeqNum);
+        }
+        return answer;
     }
 
     void onExpected(final long seqNum)

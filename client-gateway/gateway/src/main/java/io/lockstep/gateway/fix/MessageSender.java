@@ -90,6 +90,17 @@ final class MessageSender
         journal = null;
     }
 
+    /** The messages so far can no longer be resent. */
+    void restartNumbers()
+    {
+        nextSeqNum = 1;
+        if (null != journal)
+        {
+            journal.flush();
+            journal.reset();
+        }
+    }
+
     long nextSeqNum()
     {
         return nextSeqNum;

@@ -27,6 +27,7 @@ final class SessionRules
     private long expectedSeqNum;
     /** The BeginSeqNo of the last ResendRequest, so that one gap is asked for once. */
     private long requestedSeqNum;
+    private long seqNumsBeforeReset;
 
     SessionRules(final LoggedOnSession session, final MessageSender sender, final SessionServices services)
     {
@@ -75,12 +76,18 @@ final class SessionRules
         }
         final boolean isReset = isPlain && MsgTypes.SEQUENCE_RESET.equals(frame.type()) &&
             !"Y".equals(frame.find(Tags.GAP_FILL_FLAG));
-        final boolean isInSequence = isReset || seqNum == expectedSeqNum;
+        final boolean isRestart = isPlain && MsgTypes.LOGON.equals(frame.type()) && 1 == seqNum &&
+            "Y".equals(frame.find(Tags.RESET_SEQ_NUM_FLAG));
+        final boolean isInSequence = isReset || isRestart || seqNum == expectedSeqNum;
         try
         {
             checkCompId(frame, Tags.SENDER_COMP_ID, "SenderCompID(49)", session.senderCompId());
             checkCompId(frame, Tags.TARGET_COMP_ID, "TargetCompID(56)", session.profile().compId());
-            if (isInSequence)
+            if (isRestart)
+            {
+                restartNumbers(MessageParser.parse(frame, dictionary));
+            }
+            else if (isInSequence)
             {
                 // A rejected message uses up its number too.
                 expect(expectedSeqNum + (isReset ? 0 : 1));
@@ -112,6 +119,23 @@ final class SessionRules
             }
         }
         return isInSequence;
+    }
+
+    /** A session that never logs out resets both sequences with another Logon. Its orders and reports go on. */
+    private void restartNumbers(final FixMessage logon)
+    {
+        checkAccuracy(logon, nowUs());
+        seqNumsBeforeReset += expectedSeqNum;
+        requestedSeqNum = 0;
+        sender.restartNumbers();
+        expect(2);
+        session.send(session.newLogonAnswer(logon, expectedSeqNum));
+        chargeQuietly();
+    }
+
+    private long nowUs()
+    {
+        return services.epochMicros().getAsLong() + services.gate().interceptor().clockOffsetUs(session.key());
     }
 
     /** Charges a message that cannot be rejected for its weight. Only a ban has an effect. */
@@ -214,8 +238,8 @@ final class SessionRules
             throw wrongType(frame.type());
         }
         final FixMessage message = MessageParser.parse(frame, dictionary);
-        final long nowUs =
-            services.epochMicros().getAsLong() + services.gate().interceptor().clockOffsetUs(session.key());
+        message.seqNumsBeforeReset(seqNumsBeforeReset);
+        final long nowUs = nowUs();
         if (isPlain)
         {
             checkAccuracy(message, nowUs);

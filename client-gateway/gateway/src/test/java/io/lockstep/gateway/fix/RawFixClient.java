@@ -120,6 +120,13 @@ public final class RawFixClient implements AutoCloseable
             Stream.of(more).map((field) -> field + '|').collect(Collectors.joining())));
     }
 
+    /** Resets the numbers of both sides in a session that is logged on. */
+    public RawFixClient restartNumbers()
+    {
+        receivedSeqNum = 0;
+        return at(1).send("A", "98=0|108=30|141=Y");
+    }
+
     public RawFixClient logOn(final FixKey key, final String... more)
     {
         sendLogon(key, more).next("A");

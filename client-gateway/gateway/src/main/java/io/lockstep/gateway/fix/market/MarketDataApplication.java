@@ -99,7 +99,7 @@ public final class MarketDataApplication implements FixApplication
             Stream.ofNullable(find(message.required(SYMBOL))).toList() : port.referenceData().instruments();
         session.send(FixProfile.BINANCE == session.profile() ?
             InstrumentListEncoder.binance(id, instruments) :
-            InstrumentListEncoder.plain(id, session.id() + '.' + message.seqNum(), instruments));
+            InstrumentListEncoder.plain(id, session.id() + '.' + message.serialNumber(), instruments));
     }
 
     private void listLimits(final FixMessage message)

@@ -152,7 +152,7 @@ final class OrderApplication implements FixApplication
         {
             // Only a message that fills a gap in this session's sequence is known to be new.
             final boolean fillsGap = !message.isSet(POSS_RESEND) && sendingTimeUs >= lastSendingTimeUs;
-            scheduler.submit(true, () -> handler.checkResent(fillsGap ? request : null));
+            scheduler.submit(true, () -> handler.checkResent(request, fillsGap));
         }
         else
         {

@@ -28,6 +28,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.order.ChainRole;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -49,6 +50,7 @@ import static io.lockstep.gateway.fix.order.OrderTags.ORDER_QTY;
 import static io.lockstep.gateway.fix.order.OrderTags.ORD_STATUS_REQ_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.ORIG_CL_ORD_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.PEG_PRICE_TYPE;
+import static io.lockstep.gateway.fix.order.OrderTags.POSS_RESEND;
 import static io.lockstep.gateway.fix.order.OrderTags.PRICE;
 import static io.lockstep.gateway.fix.order.OrderTags.RECV_WINDOW;
 import static io.lockstep.gateway.fix.order.OrderTags.REQ_ID;
@@ -56,6 +58,7 @@ import static io.lockstep.gateway.fix.order.OrderTags.SIDE;
 import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
 import static io.lockstep.gateway.fix.order.OrderTags.TOTAL_AFFECTED_ORDERS;
 import static io.lockstep.gateway.fix.order.OrderTags.TOT_NUM_REPORTS;
+import static io.lockstep.gateway.fix.order.OrderTags.TRANSACT_TIME;
 
 /**
  * Handles one message: it calls the HTTP route, and answers what the event stream will not report. It starts on the
@@ -65,6 +68,8 @@ final class OrderMessageHandler
 {
     private static final int UNKNOWN_ORDER_CODE = -2013;
     private static final int RECV_WINDOW_SCALE = 3;
+    /** The core keeps the id of a traded order for three minutes. One is left for the time in flight. */
+    private static final long MAX_RESEND_AGE_US = TimeUnit.MINUTES.toMicros(2);
 
     private final OrderSessions shared;
     private final FixSession session;
@@ -75,6 +80,8 @@ final class OrderMessageHandler
     private final long connectionId;
     private final FixMessage message;
     private final boolean isPlain;
+    /** Whether it is a new order whose ClOrdID may be an earlier id of a chain. */
+    private final boolean mayNameChain;
     /** Null unless the message places an order whose fields are echoed. */
     private final byte[] memo;
     /** The ClOrdID of the new order, once it is under way. Confined to the event loop. */
@@ -113,6 +120,8 @@ final class OrderMessageHandler
         this.connectionId = context.connectionId();
         this.message = message;
         this.isPlain = FixProfile.PLAIN == session.profile();
+        this.mayNameChain = isPlain && "D".equals(message.type()) &&
+            shared.replacedIds.contains(session.key().accountId(), message.required(CL_ORD_ID));
         this.memo = EchoCodec.isOn(session) && placesPlainOrder() ? EchoCodec.memoOf(message) : null;
     }
 
@@ -153,7 +162,7 @@ final class OrderMessageHandler
     {
         return switch (message.type())
         {
-            case "D" -> message.has(PEG_PRICE_TYPE) && message.has(PRICE);
+            case "D" -> message.has(PEG_PRICE_TYPE) && message.has(PRICE) || mayNameChain;
             case "F" -> !OrderTranslator.isDirectCancel(message) ||
                 scheduler.isPlacing(message.optional(ORIG_CL_ORD_ID));
             case "XLQ" -> false;
@@ -185,8 +194,32 @@ final class OrderMessageHandler
         {
             placedId = message.required(CL_ORD_ID);
             scheduler.onPlacing(placedId);
-            place.run();
+            if (mayNameChain)
+            {
+                placeUnlessChainIsOpen(place);
+            }
+            else
+            {
+                place.run();
+            }
         };
+    }
+
+    private void placeUnlessChainIsOpen(final Runnable place)
+    {
+        lookUp(new OrderIdentifier(OrderInfo.NONE, placedId), ApiErrors.busy("the read model is behind"), (found) ->
+        {
+            if (OrderChangePlanner.isOpen(found.order()))
+            {
+                final ApiException error = RejectCodeMapper.errorOf(RejectCode.DUPLICATE_CLIENT_ORDER_ID,
+                    RejectCodeMapper.Request.COMMAND, "the id belongs to the open order " + found.order().orderId());
+                answer(rejects.duplicate(message, error, found.order(), shared.port.referenceData()));
+            }
+            else
+            {
+                queue.execute(place);
+            }
+        });
     }
 
     /** A request whose success the event stream reports. */
@@ -396,6 +429,7 @@ final class OrderMessageHandler
         OrderTranslator.newOrder(message, session.profile());
         message.required(ORDER_QTY);
         final OrderIdentifier name = oldOrder();
+        shared.replacedIds.add(session.key().accountId(), name.clientOrderId());
         return () -> withLevel((isAtLevel8) -> change(name, isAtLevel8, true));
     }
 
@@ -632,31 +666,48 @@ final class OrderMessageHandler
     }
 
     /**
-     * Handles an order that may have been sent before. The exchange forgets ids, so an unknown one does not prove that
+     * Handles an order that may have been sent before. The gateway forgets ids, so an unknown one does not prove that
      * the order is new.
      *
-     * @param ifUnknown places the order; null unless the message is known to be new.
+     * @param isNew whether the message is known to be new, because it fills a gap in the sequence.
      */
-    void checkResent(final Runnable ifUnknown)
+    void checkResent(final Runnable place, final boolean isNew)
     {
-        final String clientOrderId = message.required(CL_ORD_ID);
-        query(null, clientOrderId, (order) ->
+        query(null, message.required(CL_ORD_ID), (order) ->
         {
             if (null != order)
             {
                 answer(statusOf(order));
             }
-            else if (null == ifUnknown)
+            else if (isNew || !isGuardedByCore())
             {
-                rejectMessage(RejectCodeMapper.errorOf(
-                    RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
-                    "no order is known as " + clientOrderId + ", and a resent message places none"));
+                placeIf(isNew, place);
             }
             else
             {
-                queue.execute(ifUnknown);
+                shared.level.isAtLevel9(session.key().accountId())
+                    .thenAccept((isAtLevel9) -> queue.guard(() -> placeIf(isAtLevel9, place)));
             }
         });
+    }
+
+    /** Whether the core, at feature level 9, still knows the order's id if an earlier attempt has traded. */
+    private boolean isGuardedByCore()
+    {
+        return message.isSet(POSS_RESEND) && !session.key().dialect().reusesIdOfClosedOrder() &&
+            message.has(TRANSACT_TIME) && message.sendingTimeUs() - message.timeUs(TRANSACT_TIME) <= MAX_RESEND_AGE_US;
+    }
+
+    private void placeIf(final boolean isSafe, final Runnable place)
+    {
+        if (isSafe)
+        {
+            queue.execute(place);
+            return;
+        }
+        rejectMessage(RejectCodeMapper.errorOf(RejectCode.UNKNOWN_ORDER, RejectCodeMapper.Request.QUERY,
+            "no order is known as " + message.required(CL_ORD_ID) + ", and this resent message may repeat one that " +
+            "is forgotten"));
     }
 
     /** Reads an order for a reply that must state its status. Without the model it rejects the message. */

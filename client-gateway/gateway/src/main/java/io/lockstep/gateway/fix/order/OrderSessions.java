@@ -37,6 +37,7 @@ public final class OrderSessions
     final AtomicLong connectionIds = new AtomicLong(new SecureRandom().nextLong(Long.MAX_VALUE / 2));
     /** By account, the cancels on disconnect of all its orders that have yet to succeed. */
     final ConcurrentMap<Long, CompletableFuture<Void>> pendingCancels = new ConcurrentHashMap<>();
+    final ReplacedIdCache replacedIds = new ReplacedIdCache();
     final LevelProbe level;
     final EvictedOrderFinder evictedOrders;
     /** Whether a plain report names an order by the first id of its chain. */

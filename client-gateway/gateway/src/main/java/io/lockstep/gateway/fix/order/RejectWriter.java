@@ -64,7 +64,7 @@ final class RejectWriter
     /** An id for a reply that no event stands behind. */
     String idOf(final FixMessage request)
     {
-        return session.id() + '-' + request.seqNum();
+        return session.id() + '-' + request.serialNumber();
     }
 
     FixWriter order(final FixMessage request, final ApiException error)
