@@ -54,7 +54,8 @@ public final class SoakReport implements Callable<Integer>
     private static final List<Limit> LIMITS = List.of(
         new Limit("heap after a collection", "max by (job) (min_over_time(jvm_memory_used_bytes{area=\"heap\"}[10m]))",
             "{{job}}", Unit.BYTES, 0.1, 16 * MEGABYTE),
-        new Limit("memory", "max by (job) (process_resident_memory_bytes)",
+        // A restarted process takes over an hour to touch its pages again, so this is the peak since the run began.
+        new Limit("memory", "max by (job) (max_over_time(process_resident_memory_bytes[30d]))",
             "{{job}}", Unit.BYTES, 0.1, 32 * MEGABYTE),
         new Limit("threads", "jvm_threads_current", "{{job}} {{instance}}", Unit.NUMBER, 0, 3),
         new Limit("open files", "max by (job) (process_open_fds)", "{{job}}", Unit.NUMBER, 0.05, 10),
