@@ -117,4 +117,9 @@ public final class CapacityHandler
         }
         return isValid && !isCurrent;
     }
+
+    public int tradedIdCount()
+    {
+        return state.orders.tradedIds().size();
+    }
 }

@@ -87,7 +87,7 @@ final class NodeMetrics
         "Times that this node, as the leader, has closed the sessions of an SBE key that ignored its message limit.");
     private static final Metric SIZE = LIST.gauge(
         "lockstep_size", "Number of open orders, accounts, balances, transfers, withdrawals, API keys, assets, " +
-        "instruments, sessions, or minor units of the asset that has the most.", "of");
+        "instruments, sessions, ids of traded orders, or minor units of the asset that has the most.", "of");
     private static final Metric SIZE_LIMIT =
         LIST.gauge("lockstep_size_limit", "Limit of lockstep_size. Commands that exceed it are rejected.", "of");
     private static final Metric EVENT_SEQ = LIST.gauge("lockstep_event_seq", "Sequence number of the last event.");
@@ -127,17 +127,18 @@ final class NodeMetrics
     private static final Pattern LOOPBACK = Pattern.compile("127\\.[0-9.]+|localhost|\\[?::1]?");
     private static final int BUSIEST_KEYS = 10;
     private static final long HASH_BITS = (1L << 52) - 1;
-    private static final Map<Stock, Number> LIMITS = new EnumMap<>(Map.of(
-        Stock.OPEN_ORDERS, ExchangeLimits.MAX_OPEN_ORDERS,
-        Stock.ACCOUNTS, ExchangeLimits.MAX_ACCOUNTS,
-        Stock.BALANCES, ExchangeLimits.MAX_BALANCES,
-        Stock.TRANSFERS, ExchangeLimits.MAX_TRANSFERS,
-        Stock.WITHDRAWALS, ExchangeLimits.MAX_PENDING_WITHDRAWALS,
-        Stock.API_KEYS, ExchangeLimits.MAX_API_KEYS,
-        Stock.ASSETS, ExchangeLimits.MAX_ASSETS,
-        Stock.INSTRUMENTS, ExchangeLimits.MAX_INSTRUMENTS,
-        Stock.UNITS_OF_ONE_ASSET, Long.MAX_VALUE,
-        Stock.SESSIONS, SessionLimits.DEFAULT.total()));
+    private static final Map<Stock, Number> LIMITS = new EnumMap<>(Map.ofEntries(
+        Map.entry(Stock.OPEN_ORDERS, ExchangeLimits.MAX_OPEN_ORDERS),
+        Map.entry(Stock.ACCOUNTS, ExchangeLimits.MAX_ACCOUNTS),
+        Map.entry(Stock.BALANCES, ExchangeLimits.MAX_BALANCES),
+        Map.entry(Stock.TRANSFERS, ExchangeLimits.MAX_TRANSFERS),
+        Map.entry(Stock.WITHDRAWALS, ExchangeLimits.MAX_PENDING_WITHDRAWALS),
+        Map.entry(Stock.API_KEYS, ExchangeLimits.MAX_API_KEYS),
+        Map.entry(Stock.ASSETS, ExchangeLimits.MAX_ASSETS),
+        Map.entry(Stock.INSTRUMENTS, ExchangeLimits.MAX_INSTRUMENTS),
+        Map.entry(Stock.TRADED_IDS, ExchangeLimits.MAX_TRADED_IDS),
+        Map.entry(Stock.UNITS_OF_ONE_ASSET, Long.MAX_VALUE),
+        Map.entry(Stock.SESSIONS, SessionLimits.DEFAULT.total())));
 
     static
     {

@@ -387,6 +387,7 @@ public final class ExchangeClusteredService implements DeferringService
         counters.stock(Stock.TRANSFERS, core.capacities().transferCount());
         counters.stock(Stock.API_KEYS, core.capacities().apiKeyCount());
         counters.stock(Stock.ASSETS, core.referenceData().assetCount());
+        counters.stock(Stock.TRADED_IDS, core.capacities().tradedIdCount());
         counters.stock(Stock.UNITS_OF_ONE_ASSET, core.capacities().largestAssetTotal());
         counters.stock(Stock.INSTRUMENTS, core.referenceData().instrumentCount());
         counters.stock(Stock.WITHDRAWALS, core.pendingWithdrawalCount());

@@ -38,9 +38,11 @@ import static io.lockstep.core.types.ExchangeLimits.MAX_PENDING_WITHDRAWALS;
 import static io.lockstep.core.types.ExchangeLimits.MAX_PROTECTION_INTERVAL_NS;
 import static io.lockstep.core.types.ExchangeLimits.MAX_QUOTE_LEVELS;
 import static io.lockstep.core.types.ExchangeLimits.MAX_SCALE;
+import static io.lockstep.core.types.ExchangeLimits.MAX_TRADED_IDS;
 import static io.lockstep.core.types.ExchangeLimits.MAX_TRANSFERS;
 import static io.lockstep.core.types.ExchangeLimits.MAX_UNAPPROVED_KEYS;
 import static io.lockstep.core.types.ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT;
+import static io.lockstep.core.types.ExchangeLimits.TRADED_ID_MEMORY_NS;
 import static io.lockstep.core.types.ExchangeLimits.TRANSFER_MEMORY_NS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -90,6 +92,7 @@ class DocumentedLimitsTest
         assertRow(LIMITS, "rejected money commands", days, verdicts);
         assertRow(LIMITS, "applied money commands", days);
         assertRow(LIMITS, "client order ids", MAX_CLOSED_ORDERS, MIN_CLOSED_ORDERS_PER_ACCOUNT);
+        assertRow(LIMITS, "ids of evicted orders", NANOSECONDS.toMinutes(TRADED_ID_MEMORY_NS), MAX_TRADED_IDS);
     }
 
     @Test

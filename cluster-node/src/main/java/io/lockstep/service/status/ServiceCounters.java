@@ -27,6 +27,8 @@ public final class ServiceCounters
         BALANCES,
         /** Transfers retained for deduplication. */
         TRANSFERS,
+        /** Ids of evicted orders that have traded, retained for deduplication. */
+        TRADED_IDS,
         /** Pending withdrawals. */
         WITHDRAWALS,
         /** API keys, the revoked ones included. */
