@@ -6,26 +6,18 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.ReplyOptions;
-import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
-import io.lockstep.sbe.client.CancelOrderEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
-import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
-import io.lockstep.sbe.client.MoveOrderEncoder;
-import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
-import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.CloseReason;
-import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
-import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.OrderFieldsEncoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -34,12 +26,9 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.order.OrderField;
-import io.lockstep.service.events.RecordedTail;
 import io.lockstep.service.ingress.CommandKind;
 import io.lockstep.service.ingress.DeduplicationRule;
 import io.lockstep.service.session.ConnectedSession;
-import io.lockstep.service.snapshot.SnapshotLoader;
-import io.lockstep.service.snapshot.SnapshotTaker;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -61,17 +50,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A duplicate command gets the original's verdict and has no effect, even if the state has changed since. */
-class DeduplicatorTest
+class DeduplicatorTest extends DeduplicatorFixture
 {
-    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final int CAPACITY = 16;
-    private static final long BUYER = 1002;
-    private static final long SELLER = 1001;
-    private static final long PRICE = 5_000_000;
-
-    private ServiceFixture service = new ServiceFixture(new VerdictStore(CAPACITY)).startEmpty().setUp();
-    private long correlationId = 100;
-
     @Test
     void shouldNeverPayARejectedWithdrawal()
     {
@@ -658,180 +638,5 @@ class DeduplicatorTest
         service.ingress.onMessage(
             service.session, service.logPosition, timeNs, new UnsafeBuffer(message), 0, message.length);
         return CommandResultDecoder.TEMPLATE_ID == templateId(last()) ? result().code() : RejectCode.NONE;
-    }
-
-    private void restart()
-    {
-        final ServiceFixture next = new ServiceFixture(new VerdictStore(CAPACITY));
-        final List<UnsafeBuffer> records = new ArrayList<>();
-        new SnapshotTaker((length, claim) ->
-        {
-            final UnsafeBuffer frame = new UnsafeBuffer(new byte[32 + length]);
-            claim.wrap(frame, 0, frame.capacity());
-            records.add(new UnsafeBuffer(frame, 32, length));
-        }).take(service.core, service.events, service.verdicts);
-        final SnapshotLoader loader = new SnapshotLoader(next.core, next.events, next.verdicts);
-        records.forEach((record) -> loader.onFragment(record, 0, record.capacity(), null));
-        next.logPosition = service.logPosition;
-        service = next.start(RecordedTail.emptyAt(service.events.eventPosition()));
-    }
-
-    private String sendCopy(final byte[] message)
-    {
-        final long eventSeq = service.events.eventSeq();
-        final String answer = send(message);
-        assertEquals(eventSeq, service.events.eventSeq(), "events of a copy");
-        return answer;
-    }
-
-    private String send(final byte[] message)
-    {
-        return send(service.session, message);
-    }
-
-    /** The answer in a few words. */
-    private String send(final ConnectedSession session, final byte[] message)
-    {
-        service.buffer.putBytes(0, message);
-        service.send(session, message.length);
-        final String copy = CopyReportDecoder.TEMPLATE_ID == templateId(service.egress.replies.get(0)) ? "copy " : "";
-        if (CommandResultDecoder.TEMPLATE_ID == templateId(last()))
-        {
-            return copy + result().code() + (Bool.TRUE == result().duplicate() ? " duplicate" : "");
-        }
-        final ExecutionReportDecoder report =
-            new ExecutionReportDecoder().wrapAndApplyHeader(last(), 0, new MessageHeaderDecoder());
-        return copy + report.orderStatus() + " #" + report.orderId() +
-            (Bool.TRUE == report.duplicate() ? " duplicate" : "");
-    }
-
-    private static int templateId(final DirectBuffer reply)
-    {
-        return new MessageHeaderDecoder().wrap(reply, 0).templateId();
-    }
-
-    private DirectBuffer last()
-    {
-        return service.egress.replies.get(service.egress.replies.size() - 1);
-    }
-
-    private CommandResultDecoder result()
-    {
-        return new CommandResultDecoder().wrapAndApplyHeader(last(), 0, new MessageHeaderDecoder());
-    }
-
-    private byte[] bytes(final int length)
-    {
-        final byte[] message = new byte[length];
-        service.buffer.getBytes(0, message);
-        return message;
-    }
-
-    private static byte[] withCorrelationId(final byte[] message, final long id)
-    {
-        final byte[] copy = message.clone();
-        new UnsafeBuffer(copy).putLong(HEADER, id);
-        return copy;
-    }
-
-    private long nowNs()
-    {
-        return service.core.nowNs() + 1;
-    }
-
-    private void setStatus(final InstrumentStatus status)
-    {
-        assertEquals("NONE", send(withCorrelationId(bytes(service.setStatus(status)), ++correlationId)));
-    }
-
-    private byte[] sell(final String id)
-    {
-        final int length = service.limit(SELLER, Side.SELL, PRICE, 100, id);
-        service.newOrder.requestTimeNs(nowNs());
-        return bytes(length);
-    }
-
-    private void deposit()
-    {
-        assertEquals("NONE", depositAt(nowNs(), "in"));
-    }
-
-    private String depositAt(final long requestTimeNs, final String id)
-    {
-        new DepositEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
-            .accountId(BUYER).amount(100).requestTimeNs(requestTimeNs).assetId(1).transferId(id);
-        return send(bytes(HEADER + DepositEncoder.BLOCK_LENGTH));
-    }
-
-    private byte[] withdraw(final String id)
-    {
-        new WithdrawEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
-            .accountId(BUYER).amount(100).requestTimeNs(nowNs()).assetId(1).transferId(id);
-        return bytes(HEADER + WithdrawEncoder.BLOCK_LENGTH);
-    }
-
-    private byte[] cancel(final String id)
-    {
-        new CancelOrderEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
-            .accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue()).requestTimeNs(nowNs()).instrumentId(1)
-            .origClientOrderId(id);
-        return bytes(HEADER + CancelOrderEncoder.BLOCK_LENGTH);
-    }
-
-    private byte[] move(final String id)
-    {
-        new MoveOrderEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
-            .accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue()).price(PRICE + 1).requestTimeNs(nowNs())
-            .instrumentId(1).origClientOrderId(id);
-        return bytes(HEADER + MoveOrderEncoder.BLOCK_LENGTH);
-    }
-
-    private byte[] amend(final String id, final long quantity)
-    {
-        new AmendOrderQuantityEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
-            .correlationId(++correlationId).accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue())
-            .quantity(quantity).requestTimeNs(nowNs()).instrumentId(1).origClientOrderId(id);
-        return bytes(HEADER + AmendOrderQuantityEncoder.BLOCK_LENGTH);
-    }
-
-    /** An envelope with one entry, whose bytes after the presence bits all have one value. */
-    private byte[] withFields(final long presence, final int entryLength, final int value, final byte[] command)
-    {
-        final int group = HEADER + OrderFieldsCommandEncoder.BLOCK_LENGTH;
-        final int entry = group + GroupSizeEncodingEncoder.ENCODED_LENGTH;
-        new OrderFieldsCommandEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
-            .correlationId(++correlationId).cancelClientOrderId("");
-        new GroupSizeEncodingEncoder().wrap(service.buffer, group).blockLength(entryLength).numInGroup(1);
-        service.buffer.setMemory(entry, entryLength, (byte)value);
-        service.buffer.putLong(entry, presence);
-        service.buffer.putBytes(entry + entryLength, command);
-        return bytes(entry + entryLength + command.length);
-    }
-
-    private byte[] withStrategyType(final int strategyType, final byte[] command)
-    {
-        final int length = HEADER + OrderOptionsEncoder.BLOCK_LENGTH;
-        service.buffer.setMemory(0, length, (byte)0);
-        new OrderOptionsEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
-            .correlationId(++correlationId).first().strategyType(strategyType);
-        service.buffer.putBytes(length, command);
-        return bytes(length + command.length);
-    }
-
-    private byte[] reject(final long key)
-    {
-        new RejectRequestEncoder().wrapAndApplyHeader(service.buffer, 0, service.header).correlationId(++correlationId)
-            .keyHigh(key).keyLow(-key).requestTimeNs(nowNs()).code(RejectCode.UNKNOWN_ORDER);
-        return bytes(HEADER + RejectRequestEncoder.BLOCK_LENGTH);
-    }
-
-    private byte[] keyed(final long key, final byte[] command)
-    {
-        final int length = HEADER + IdempotentCommandEncoder.BLOCK_LENGTH;
-        new IdempotentCommandEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
-            .correlationId(++correlationId).keyHigh(key).keyLow(-key).requestTimeNs(nowNs())
-            .clientOrderIdReuse(ClientOrderIdReuse.AS_COMMAND);
-        service.buffer.putBytes(length, command);
-        return bytes(length + command.length);
     }
 }

@@ -10,8 +10,6 @@ import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
-
-import java.util.function.Consumer;
 import io.lockstep.sbe.order.ChainRole;
 
 /**
@@ -32,7 +30,7 @@ public final class ClosedOrders
 
     private final UBSCore ubs;
     private final BookAllocator memory;
-    private final Consumer<Order> onEvicted;
+    private final EvictionListener listener;
     private final ClosedOrderRing ring;
     /** Head of each order id hash chain, as a ring position. Positions count from 1, and 0 ends a chain. */
     private final int[] latestById = new int[CAPACITY];
@@ -49,14 +47,19 @@ public final class ClosedOrders
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
-    /** @param onEvicted gets each order just before it is forgotten. */
+    /** Gets each order just before it is forgotten. */
+    interface EvictionListener
+    {
+        void onEvicted(Order order);
+    }
+
     ClosedOrders(
         final UBSCore ubs,
         final ReferenceData referenceData,
         final BookAllocator memory,
-        final Consumer<Order> onEvicted)
+        final EvictionListener listener)
     {
-        this.onEvicted = onEvicted;
+        this.listener = listener;
         this.ubs = ubs;
         this.memory = memory;
         ring = new ClosedOrderRing(CAPACITY, ubs, referenceData);
@@ -134,7 +137,7 @@ public final class ClosedOrders
     {
         kept.at(account.firstKeptOrder());
         account.onOrderForgotten(kept.requestTimeNs());
-        onEvicted.accept(kept);
+        listener.onEvicted(kept);
         account.keptOrders(1 == account.keptOrderCount() ? Order.NONE : kept.next(), account.keptOrderCount() - 1);
         memory.discard(kept);
     }
@@ -146,7 +149,7 @@ public final class ClosedOrders
         if (account.recentOrderCount() > ExchangeLimits.MIN_CLOSED_ORDERS_PER_ACCOUNT)
         {
             account.onOrderForgotten(oldest.requestTimeNs());
-            onEvicted.accept(oldest);
+            listener.onEvicted(oldest);
         }
         else
         {

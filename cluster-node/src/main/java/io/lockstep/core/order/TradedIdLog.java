@@ -4,8 +4,6 @@ import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Invariants;
 
-import java.util.concurrent.TimeUnit;
-
 /**
  * Remembers the client order ids of evicted orders that have traded, so that a retry with a new request time cannot
  * trade again. An id leaves by its age alone, so no account can shorten the time for another. At the capacity the core
@@ -18,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TradedIdLog
 {
-    private static final long NS_PER_S = TimeUnit.SECONDS.toNanos(1);
+    private static final long NS_PER_S = 1_000_000_000L;
     private static final int RETENTION_S = (int)(ExchangeLimits.TRADED_ID_MEMORY_NS / NS_PER_S);
     private static final int SECOND_MASK = ceilingPowerOfTwo(RETENTION_S + 1) - 1;
     /** The owner has cancelled the rest of the order, so a command may ask to use its id again. */

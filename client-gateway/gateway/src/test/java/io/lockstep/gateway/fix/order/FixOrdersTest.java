@@ -48,7 +48,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("system")
 class FixOrdersTest
 {
-    private static final int ACCOUNTS = 29;
+    private static final int ACCOUNTS = 27;
     private static final String BUY = "55=BTCUSDT|54=1|60=20260101-00:00:00";
     private static final List<FixKey> HMAC_KEYS =
         IntStream.range(0, ACCOUNTS).mapToObj((i) -> FixKey.hmac("hmac" + i, 2000 + i, "READ,TRADE")).toList();
@@ -380,21 +380,6 @@ class FixOrdersTest
         }
     }
 
-    @Test
-    void shouldPlaceARecentResentOrderThatIsUnseen() throws IOException
-    {
-        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key))
-        {
-            final String order = "55=BTCUSDT|54=1|40=2|38=1|44=100|60=";
-            final String recent = order + RawFixClient.time(Instant.now().minusSeconds(100));
-            client.send("D", "97=Y", "11=a", recent).next("8", "150=0");
-            client.send("D", "97=Y", "11=a", recent).next("8", "150=I");
-            assertText(
-                client.send("D", "97=Y", "11=b", order + RawFixClient.time(Instant.now().minusSeconds(130))).next("j"),
-                "-2013");
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"38=1|44=100", "38=2|44=99"})
     void shouldRejectAnEarlierIdOfAnOpenChain(final String change) throws IOException
@@ -408,20 +393,6 @@ class FixOrdersTest
             client.next("8", "150=8", "103=6", "39=0");
             client.send("F", "11=z|41=y", BUY).next("8", "150=4");
             client.send("D", order).next("8", "150=0");
-        }
-    }
-
-    @Test
-    void shouldGoOnTradingAfterALogonHasResetTheNumbers() throws IOException
-    {
-        try (RawFixClient client = exchange.connect(ORDER_ENTRY, PLAIN).logOn(key))
-        {
-            client.send("D", "11=a", BUY, "40=2|38=1|44=100").next("8", "34=2", "150=0");
-            client.restartNumbers().next("A", "34=1", "141=Y");
-            client.send("D", "11=b", BUY, "40=2|38=1|44=99").next("8", "34=2", "11=b", "150=0");
-            client.send("2", "7=2|16=0").next("8", "34=2", "43=Y", "11=b");
-            bob("SELL", "1", "100");
-            client.next("8", "34=3", "11=a", "150=F");
         }
     }
 

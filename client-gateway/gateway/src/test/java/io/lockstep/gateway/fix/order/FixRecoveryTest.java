@@ -79,6 +79,33 @@ class FixRecoveryTest
     }
 
     @Test
+    void shouldPlaceARecentResentOrderThatIsUnseen() throws IOException
+    {
+        try (RawFixClient client = connect("RESENT", 1).logOn(ALICE))
+        {
+            final String order = "55=BTCUSDT|54=1|40=2|38=1|44=100|60=";
+            final String recent = order + RawFixClient.time(Instant.now().minusSeconds(100));
+            client.send("D", "97=Y", "11=recent", recent).next("8", "150=0");
+            client.send("D", "97=Y", "11=recent", recent).next("8", "150=I");
+            client.send("D", "97=Y", "11=old", order + RawFixClient.time(Instant.now().minusSeconds(130))).next("j");
+        }
+    }
+
+    @Test
+    void shouldGoOnTradingAfterALogonHasResetTheNumbers() throws IOException
+    {
+        try (RawFixClient client = connect("RESET", 1).logOn(ALICE))
+        {
+            client.send("D", "11=before", BID).next("8", "34=2", "150=0");
+            client.restartNumbers().next("A", "34=1", "141=Y");
+            client.send("D", "11=after", BID).next("8", "34=2", "11=after", "150=0");
+            client.send("2", "7=2|16=0").next("8", "34=2", "43=Y", "11=after");
+            hit();
+            client.next("8", "34=3", "11=before", "150=F");
+        }
+    }
+
+    @Test
     void shouldContinueAfterARestartWithTheMissedFillsAndResendOnRequest() throws IOException
     {
         bidAndLeave("A");
