@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -45,13 +46,14 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
 {
     private static final int MAX_ASSET_ID = 4_096;
 
-    @Parameters(paramLabel = "FOLDER", description = "A directory written by the backup command, or " +
-        "s3://BUCKET/PREFIX[/NAME]; without NAME, the newest.")
+    @Parameters(paramLabel = "FOLDER", description = "A backup, the directory that backup --keep writes to, or " +
+        "s3://BUCKET/PREFIX[/NAME]. Of several backups, the newest is tested.")
     private Path folder;
 
     @Override
     public Integer call()
     {
+        folder = newestIn(folder);
         for (final String part : NodeDataCopier.FOLDERS)
         {
             require(RemoteBackups.isRemote(folder) || Files.isDirectory(folder.resolve(part)),
@@ -61,9 +63,21 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
         final Instance instance = new Instance(sources.defaultInstanceDir().resolveSibling("drill"));
         final TemporaryExchange own = new TemporaryExchange(sources, instance);
         final Progress progress = new Progress(System.out);
-        progress.say("starting an exchange from the backup; log: " + own.log());
+        progress.say("starting an exchange from " + folder + "; log: " + own.log());
         return own.use(InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST),
             (exchange) -> check(instance, exchange, progress)) ? 0 : 1;
+    }
+
+    /** Takes the newest backup of a folder that {@code backup --keep} writes to. Any other path stays as it is. */
+    static Path newestIn(final Path path)
+    {
+        if (!Files.isDirectory(path) || NodeDataCopier.hasRecordings(path))
+        {
+            return path;
+        }
+        return UncheckedIo.list(path).stream()
+            .filter((backup) -> backup.getFileName().toString().matches("[\\dT-]+Z"))
+            .max(Comparator.naturalOrder()).orElse(path);
     }
 
     private boolean check(final Instance instance, final LocalExchange exchange, final Progress progress)
@@ -96,7 +110,9 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
         exchange.up(Set.of(Instance.GATEWAY));
         final CheckReporter checks = new CheckReporter(System.out);
         new SmokeScenario(checks, new LocalSmokeTarget(instance, exchange)).run();
-        return checks.summary();
+        final boolean isPassed = checks.summary();
+        progress.say("stopping the temporary exchange");
+        return isPassed;
     }
 
     /** Under a rule the drill's own keys would wait for a second person. No command lists the assets. */
