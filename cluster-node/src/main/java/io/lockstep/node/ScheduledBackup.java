@@ -122,7 +122,20 @@ public final class ScheduledBackup
 
     static CommandLine commandLine()
     {
-        return NodeTool.of(new Arguments(), (ex) -> NodeLog.LOG.error("backup failed", ex));
+        return NodeTool.of(new Arguments(), ScheduledBackup::logFailure);
+    }
+
+    /** A plain IOException is the backup's own, and its message says what to do. */
+    private static void logFailure(final Throwable ex)
+    {
+        if (IOException.class == ex.getClass() && null == ex.getCause())
+        {
+            NodeLog.LOG.error("backup failed: {}", ex.getMessage());
+        }
+        else
+        {
+            NodeLog.LOG.error("backup failed", ex);
+        }
     }
 
     /** Returns where the new backup is. */

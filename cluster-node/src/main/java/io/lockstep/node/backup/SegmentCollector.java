@@ -95,7 +95,7 @@ public final class SegmentCollector
         }
         new BackupChainVerifier(chain, LOG::debug).verify(backup);
         catalog.storeStartPosition(events.id(), events.startPosition());
-        LOG.info("the backup has {} complete event segments, of which {} were copied", collected.size(), copiedCount);
+        LOG.info("{} event segments precede the snapshot, of which {} were copied", collected.size(), copiedCount);
         return new Result(collected, (long)collected.size() * segmentLength());
     }
 

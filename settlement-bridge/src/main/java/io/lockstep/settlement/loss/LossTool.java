@@ -418,7 +418,8 @@ public final class LossTool
         {
             Files.write(mark, new byte[0]);
         }
-        out.println("The bridge rebuilds Kafka's topics and the CQL store as soon as it runs.");
+        out.println("The bridge " + (configuration.isRealignedAtFork() ? "undoes the lost history in" : "rebuilds") +
+            " Kafka's topics and the CQL store as soon as it runs.");
         return 0;
     }
 

@@ -100,7 +100,7 @@ public final class SnapshotRequester
         if (!everywhere)
         {
             throw new CommandFailure("after " + timeoutMs / 1000 + " s there is no new snapshot on " +
-                String.join(", ", missing) + "; see " + statusCommand);
+                String.join(", ", missing) + "; a busy node may still finish it; see " + statusCommand);
         }
         return askable.stream().mapToLong(this::position).min().orElse(NONE);
     }

@@ -141,7 +141,7 @@ public final class StatusCommand extends InstanceCommand
             out.printf(Locale.ROOT, "disk of %s: %.1f GB free, of which %.1f GB are reserved; %s%n", entry.name(),
                 node.diskFreeBytes() / 1e9, Math.min(node.diskFreeBytes(), node.diskReserveBytes()) / 1e9,
                 node.diskDaysLeft().isPresent() ?
-                node.diskDaysLeft().getAsDouble() + " days left" : "no growth measured");
+                node.diskDaysLeft().getAsDouble() + " days left" : "no forecast yet, or no growth");
         }
         if (nodes.stream().anyMatch((entry) -> entry.node().isDiskFull()))
         {
