@@ -60,7 +60,7 @@ public final class OrderView implements OrderInfo
     private byte closeReason = (byte)CloseReason.NONE.ordinal();
     private boolean isOpen = true;
 
-    private static final class RareFields
+    private static final class RareFields implements Cloneable
     {
         private long quoteQuantity = NONE;
         private long stopPrice = NONE;
@@ -74,6 +74,18 @@ public final class OrderView implements OrderInfo
         private String cancelClientOrderId = "";
         private boolean isCancelledByStaff;
         private OrderExtras extras = OrderExtras.NONE;
+
+        private RareFields copy()
+        {
+            try
+            {
+                return (RareFields)clone();
+            }
+            catch (final CloneNotSupportedException ex)
+            {
+                throw new IllegalStateException(ex);
+            }
+        }
     }
 
     OrderView(final OrderTerms terms)
@@ -111,6 +123,32 @@ public final class OrderView implements OrderInfo
         createTimeNs = event.eventHeader().clusterTimeNs();
         replacedOrderId = NO_ORDER;
         rareTerms(event.quoteQuantity(), event.stopPrice(), event.displayQuantity(), event.expireTimeNs());
+    }
+
+    private OrderView(final OrderView other)
+    {
+        orderId = other.orderId;
+        accountId = other.accountId;
+        createTimeNs = other.createTimeNs;
+        replacedOrderId = other.replacedOrderId;
+        instrumentId = other.instrumentId;
+        side = other.side;
+        orderType = other.orderType;
+        timeInForce = other.timeInForce;
+        selfTradePrevention = other.selfTradePrevention;
+        clientOrderId = other.clientOrderId;
+        rare = DEFAULTS == other.rare ? DEFAULTS : other.rare.copy();
+        price = other.price;
+        quantity = other.quantity;
+        leavesQuantity = other.leavesQuantity;
+        displayedQuantity = other.displayedQuantity;
+        cumQuantity = other.cumQuantity;
+        cumQuoteAmount = other.cumQuoteAmount;
+        updateTimeNs = other.updateTimeNs;
+        updateEventSeq = other.updateEventSeq;
+        status = other.status;
+        closeReason = other.closeReason;
+        isOpen = other.isOpen;
     }
 
     private static byte[] clientOrderIdOf(final OrderAcceptedDecoder event)
@@ -167,13 +205,14 @@ public final class OrderView implements OrderInfo
      */
     public static OrderInfo snapshotOf(final OrderInfo order)
     {
-        if (!(order instanceof OrderView view))
-        {
-            return order;
-        }
-        final OrderView copy = new OrderView(view.terms(), view.progress(), view.extras());
-        return copy.withRequestIds(view.cancelClientOrderId(), view.oldClientOrderId())
-            .cancelledByStaff(view.isCancelledByStaff());
+        return order instanceof OrderView view ? new OrderView(view) : order;
+    }
+
+    /** Gives a copy the trailing distance and time that a later event has set. */
+    public OrderView withTrailOf(final OrderInfo later)
+    {
+        trail(later.trailingDelta(), later.trailingTimeNs());
+        return this;
     }
 
     public OrderView cancelledByStaff(final boolean isByStaff)

@@ -76,6 +76,7 @@ final class EventApplier implements EventListener
         final EventHeaderDecoder header = view.wrap(buffer, offset).requireKnownOrSkippable().header();
         state.eventSeq = header.eventSeq();
         state.clusterTimeNs = header.clusterTimeNs();
+        state.templateId = view.templateId();
         if (state.hasOnlyTrades)
         {
             collect(view);

@@ -60,6 +60,7 @@ final class ModelState
     boolean isFenced;
     long eventSeq;
     long clusterTimeNs;
+    int templateId;
     long versionGapCount;
     long balanceCount;
     /**

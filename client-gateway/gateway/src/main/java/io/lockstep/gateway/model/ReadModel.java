@@ -11,6 +11,7 @@ import io.lockstep.gateway.model.order.PreventedMatch;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
+import io.lockstep.sbe.event.OrderReplacedDecoder;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
@@ -291,6 +292,12 @@ public final class ReadModel
     public OrderAmendments amendments()
     {
         return state.orders.amendments;
+    }
+
+    /** For a listener: whether the event both closes an order and accepts its replacement. */
+    public boolean isAtReplacement()
+    {
+        return OrderReplacedDecoder.TEMPLATE_ID == state.templateId;
     }
 
     /** For a listener: the match whose prevention has just reduced or closed an order, or null. */

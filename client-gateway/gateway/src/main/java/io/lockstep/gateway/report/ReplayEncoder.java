@@ -3,6 +3,7 @@ package io.lockstep.gateway.report;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.lockstep.gateway.model.history.AccountTrade;
+import io.lockstep.gateway.model.report.OrderReport;
 import io.lockstep.json.Json;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
@@ -53,9 +54,9 @@ final class ReplayEncoder
             .correlationId(correlationId);
     }
 
-    byte[] report(final StoredReport stored)
+    byte[] report(final OrderReport stored)
     {
-        final OrderView order = stored.order();
+        final OrderView order = (OrderView)stored.order();
         final AccountTrade fill = stored.fill();
         begin(order, stored.accountSeq(), stored.eventSeq(), order.updateTimeNs()).execType(execTypeOf(stored));
         if (OrderChange.DECREMENTED == stored.change())
@@ -81,11 +82,11 @@ final class ReplayEncoder
         return bytes(report.limit() + ReplacementTrailer.LENGTH);
     }
 
-    private static ExecType execTypeOf(final StoredReport stored)
+    private static ExecType execTypeOf(final OrderReport stored)
     {
         return null != stored.fill() ? ExecType.TRADE : switch (stored.change())
         {
-            case ACCEPTED -> stored.replacedClientOrderId().isEmpty() ? ExecType.NEW : ExecType.REPLACED;
+            case ACCEPTED -> stored.isReplacement() ? ExecType.REPLACED : ExecType.NEW;
             case TRIGGERED -> ExecType.TRIGGERED;
             case AMENDED, DECREMENTED -> ExecType.REPLACED;
             case COMPLETED, ENDED ->

@@ -1,5 +1,6 @@
 package io.lockstep.gateway.report;
 
+import io.lockstep.gateway.model.report.OrderReport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,7 +25,7 @@ public record ReportId(long eventSeq, long orderId)
         return orderId > 0;
     }
 
-    boolean names(final StoredReport report)
+    boolean names(final OrderReport report)
     {
         return eventSeq == report.eventSeq() && orderId == report.order().orderId();
     }

@@ -1,6 +1,7 @@
 package io.lockstep.gateway.report;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
+import io.lockstep.gateway.model.report.OrderReport;
 import io.lockstep.sbe.client.ReplayStatus;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.MutableLong;
@@ -49,9 +50,9 @@ final class ReportJournal implements AutoCloseable
     /** @param previousEventSeq the account has no report between that event and this report. */
     private record Entry(long accountSeq, long eventSeq, long previousEventSeq, long[] links, byte[] payload)
     {
-        StoredReport report()
+        OrderReport report()
         {
-            return StoredReport.read(accountSeq, eventSeq, payload);
+            return ReportCodec.read(accountSeq, eventSeq, payload);
         }
     }
 
@@ -267,7 +268,7 @@ final class ReportJournal implements AutoCloseable
             return ReportPage.of(null == head ? ReplayStatus.EXPIRED : ReplayStatus.COMPLETE);
         }
         final long lastSeq = Math.min(head.accountSeq, accountSeq + PAGE_LENGTH);
-        final StoredReport[] reports = new StoredReport[(int)(lastSeq - accountSeq)];
+        final OrderReport[] reports = new OrderReport[(int)(lastSeq - accountSeq)];
         Entry entry = ceiling(head, Entry::accountSeq, lastSeq);
         for (int i = reports.length - 1; i >= 0; i--)
         {

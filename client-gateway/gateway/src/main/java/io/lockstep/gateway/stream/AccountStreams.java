@@ -7,6 +7,8 @@ import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.OrderListView;
+import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ReportAssembler;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
@@ -29,15 +31,10 @@ final class AccountStreams
     private final StreamEventQueue queue;
     private final ReadModel model;
     private final ExecutionIds executionIds;
-    private final List<ExecutionReport> stopReports = new ArrayList<>();
+    private final ReportAssembler assembler;
     private final List<ListStatus> lists = new ArrayList<>();
     private final List<Movement> movements = new ArrayList<>();
     private final Map<Long, Set<Integer>> changedAssets = new TreeMap<>();
-    /**
-     * The latest fill of an order by quote quantity. Such orders are always takers, so only one of them is trading at
-     * any time, and one field is enough.
-     */
-    private ExecutionReport lastQuoteFill;
 
     /** A balance change that no order caused, such as a deposit. */
     private record Movement(long accountId, int assetId, long amount)
@@ -56,6 +53,7 @@ final class AccountStreams
         this.hub = hub;
         this.queue = queue;
         this.model = model;
+        assembler = new ReportAssembler(model, this::isWanted, this::publish);
     }
 
     private boolean isWanted(final long accountId)
@@ -64,35 +62,20 @@ final class AccountStreams
         return null != topics && Outbox.isWanted(topics);
     }
 
-    void onOrder(final OrderInfo order, final OrderChange change, final AccountTrade fill)
+    void onOrder(final OrderInfo order, final OrderChange change)
     {
-        if (OrderChange.COMPLETED == change)
+        assembler.onOrder(order, change);
+        final OrderListView renamedIn = order.oldClientOrderId().isEmpty() || !isWanted(order.accountId()) ? null :
+            model.orderLists().find(order.accountId(), order.orderListId());
+        if (null != renamedIn)
         {
-            if (null != lastQuoteFill && order == lastQuoteFill.order())
-            {
-                lastQuoteFill.complete();
-            }
+            lists.add(new ListStatus(renamedIn, "UPDATED", false));
         }
-        else if (isWanted(order.accountId()))
-        {
-            final ExecutionReport report = new ExecutionReport(order, change, fill, model, executionIds);
-            if (null != fill && OrderInfo.NONE == order.quantity())
-            {
-                lastQuoteFill = report;
-            }
-            if (order.isConditional())
-            {
-                stopReports.add(report);
-            }
-            publish(report, model.referenceData());
+    }
 
-            final OrderListView renamedIn = order.oldClientOrderId().isEmpty() ? null :
-                model.orderLists().find(order.accountId(), order.orderListId());
-            if (null != renamedIn)
-            {
-                lists.add(new ListStatus(renamedIn, "UPDATED", false));
-            }
-        }
+    void onFill(final OrderInfo order, final AccountTrade fill)
+    {
+        assembler.onFill(order, fill);
     }
 
     void onOrderList(final OrderListView list)
@@ -121,13 +104,12 @@ final class AccountStreams
 
     void onCommandEnd()
     {
-        if (stopReports.isEmpty() && lists.isEmpty() && movements.isEmpty() && changedAssets.isEmpty())
+        assembler.onCommandEnd();
+        if (lists.isEmpty() && movements.isEmpty() && changedAssets.isEmpty())
         {
-            lastQuoteFill = null;
             return;
         }
         final ReferenceData data = model.referenceData();
-        stopReports.forEach(ExecutionReport::onCommandEnd);
         lists.forEach((status) -> publish(status, data));
         // Publish the deltas before the absolute balances. A client adds a delta to its own balance, so the opposite
         // order would count the change twice.
@@ -138,17 +120,20 @@ final class AccountStreams
 
     void clear()
     {
-        stopReports.clear();
         lists.clear();
         movements.clear();
         changedAssets.clear();
-        lastQuoteFill = null;
     }
 
-    private void publish(final ExecutionReport report, final ReferenceData data)
+    private void publish(final OrderReport report)
     {
-        queue.add(hub.accountTopics(report.order().accountId()), (json, times) -> report.write(
-            json, times, data.instrument(report.instrumentId()), data.asset(report.feeAssetId())));
+        if (!report.isRelease())
+        {
+            final OrderReport kept = report.copy();
+            final ReferenceData data = model.referenceData();
+            queue.add(hub.accountTopics(kept.order().accountId()),
+                (json, times) -> new ExecutionReportWriter(kept).write(json, times, data, executionIds));
+        }
     }
 
     private void publish(final ListStatus status, final ReferenceData data)

@@ -129,13 +129,13 @@ public final class StreamPublisher implements ModelObserver
     @Override
     public void onOrder(final OrderInfo order, final OrderChange change)
     {
-        accounts.onOrder(order, change, null);
+        accounts.onOrder(order, change);
     }
 
     @Override
     public void onFill(final OrderInfo order, final AccountTrade fill)
     {
-        accounts.onOrder(order, null, fill);
+        accounts.onFill(order, fill);
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.lockstep.gateway.cluster;
 
 import io.aeron.exceptions.AeronException;
 import io.lockstep.gateway.model.AccountView;
+import io.lockstep.gateway.model.report.OrderReport;
 import io.lockstep.gateway.report.ReportRecorder;
 import io.lockstep.gateway.report.ReportStore;
-import io.lockstep.gateway.report.StoredReport;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.service.RandomExchange;
@@ -165,7 +165,7 @@ class ReportBackfillerTest
         for (int count = -1; count != texts.size(); )
         {
             count = texts.size();
-            for (final StoredReport report : store.after(accountId, count, 0).join().reports())
+            for (final OrderReport report : store.after(accountId, count, 0).join().reports())
             {
                 final OrderView order = report.order();
                 texts.add(Arrays.asList(

@@ -1,8 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
-import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.OrderListView;
-import io.lockstep.gateway.model.order.PreventedMatch;
+import io.lockstep.gateway.model.report.OrderReport;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
@@ -31,69 +30,28 @@ sealed interface Report
         return "list " + clientListId;
     }
 
-    /**
-     * A change or a fill of an order.
-     *
-     * @param order a copy, as it was after the event.
-     * @param change null for a fill, but COMPLETED for the last fill of an order by quote quantity.
-     * @param fill null unless the event is a trade.
-     * @param preventedMatch null unless self-trade prevention caused the change.
-     * @param replacedClientOrderId null unless the order is accepted as the replacement of this one.
-     * @param trailingOrder a copy with the order's trailing distance and time.
-     */
-    record OfOrder(
-        OrderInfo order,
-        OrderChange change,
-        AccountTrade fill,
-        PreventedMatch preventedMatch,
-        String replacedClientOrderId,
-        long eventSeq,
-        long timeNs,
-        ReferenceData data,
-        OrderInfo trailingOrder) implements Report
+    /** @param report a copy. */
+    record OfOrder(OrderReport report, ReferenceData data) implements Report
     {
-        OfOrder(
-            final OrderInfo order,
-            final OrderChange change,
-            final AccountTrade fill,
-            final PreventedMatch preventedMatch,
-            final String replacedClientOrderId,
-            final long eventSeq,
-            final long timeNs,
-            final ReferenceData data)
-        {
-            this(order, change, fill, preventedMatch, replacedClientOrderId, eventSeq, timeNs, data, order);
-        }
-
         @Override
         public long accountId()
         {
-            return order.accountId();
+            return report.order().accountId();
         }
 
         @Override
         public String ackKey()
         {
-            return OrderChange.ACCEPTED == change || OrderChange.AMENDED == change ? orderKey(order.clientOrderId()) :
-                CloseReason.REDUCED_TO_FILLED == order.closeReason() ? orderKey(order.cancelClientOrderId()) :
-                order.cancelClientOrderId().isEmpty() ? null : cancelKey(order.cancelClientOrderId());
-        }
-
-        /** An event changes an order at most once. */
-        String execId()
-        {
-            return eventSeq + "-" + order.orderId();
-        }
-
-        OfOrder trailingAs(final OrderInfo later)
-        {
-            return new OfOrder(
-                order, change, fill, preventedMatch, replacedClientOrderId, eventSeq, timeNs, data, later);
-        }
-
-        OfOrder completed()
-        {
-            return new OfOrder(order, OrderChange.COMPLETED, fill, null, null, eventSeq, timeNs, data);
+            final OrderInfo order = report.order();
+            if (OrderChange.ACCEPTED == report.change() || OrderChange.AMENDED == report.change())
+            {
+                return orderKey(order.clientOrderId());
+            }
+            if (CloseReason.REDUCED_TO_FILLED == order.closeReason())
+            {
+                return orderKey(order.cancelClientOrderId());
+            }
+            return order.cancelClientOrderId().isEmpty() ? null : cancelKey(order.cancelClientOrderId());
         }
     }
 

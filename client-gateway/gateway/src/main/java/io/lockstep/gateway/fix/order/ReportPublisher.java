@@ -4,11 +4,12 @@ import io.lockstep.gateway.cluster.ModelObserver;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.OrderListView;
+import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ReportAssembler;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
 import io.lockstep.projection.ReferenceData;
-import io.lockstep.sbe.common.CloseReason;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.LongHashSet;
 import org.slf4j.Logger;
@@ -22,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Turns the read model's order changes into reports, and passes those of each complete command to the sessions of their
- * accounts. Sessions may subscribe on any thread; all else is confined to the model's thread.
+ * Passes the reports of each complete command to the sessions of their accounts. Sessions may subscribe on any thread;
+ * all else is confined to the model's thread.
  */
 public final class ReportPublisher implements ModelObserver
 {
@@ -37,7 +38,8 @@ public final class ReportPublisher implements ModelObserver
     /** The acceptances that have been reported ahead of the model. */
     private final LongHashSet earlyEventSeqs = new LongHashSet();
     private ReadModel model;
-    private String replacedClientOrderId;
+    private ReportAssembler assembler;
+    private boolean isReportedEarly;
 
     void subscribe(final long accountId, final ReportQueue queue)
     {
@@ -70,8 +72,8 @@ public final class ReportPublisher implements ModelObserver
         {
             accountSeqs.put(order.accountId(), accountSeq);
             earlyEventSeqs.add(eventSeq);
-            publish(order.accountId(), List.of(new Report.OfOrder(
-                order, OrderChange.ACCEPTED, null, null, null, eventSeq, order.createTimeNs(), data)));
+            publish(order.accountId(),
+                List.of(new Report.OfOrder(OrderReport.ofAcceptance(accountSeq, eventSeq, order), data)));
         }
     }
 
@@ -79,55 +81,32 @@ public final class ReportPublisher implements ModelObserver
     public void onAccountSeq(final long accountId, final long accountSeq)
     {
         accountSeqs.put(accountId, Math.max(accountSeq, accountSeqs.get(accountId)));
+        assembler.onAccountSeq(accountId, accountSeq);
     }
 
     @Override
     public void onOrder(final OrderInfo order, final OrderChange change)
     {
-        // The next change after a replaced order's close is the acceptance of its replacement.
-        final String replacedId = replacedClientOrderId;
-        replacedClientOrderId = CloseReason.REPLACED == order.closeReason() ? order.clientOrderId() : null;
-        if (earlyEventSeqs.remove(model.eventSeq()) || !isWanted(order.accountId()))
-        {
-            return;
-        }
-        if (OrderChange.COMPLETED == change)
-        {
-            completeLastFill(order);
-            return;
-        }
-        final boolean isPrevention = OrderChange.DECREMENTED == change || CloseReason.SELF_TRADE == order.closeReason();
-        add(new Report.OfOrder(
-            OrderView.snapshotOf(order), change, null, isPrevention ? model.preventedMatchOf(order) : null,
-            replacedId, model.eventSeq(), model.clusterTimeNs(), model.referenceData()));
+        isReportedEarly = earlyEventSeqs.remove(model.eventSeq());
+        assembler.onOrder(order, change);
+        isReportedEarly = false;
         if (OrderChange.AMENDED == change && OrderInfo.NO_LIST != order.orderListId())
         {
             addList(model.orderLists().find(order.accountId(), order.orderListId()), true);
         }
     }
 
-    private void completeLastFill(final OrderInfo order)
-    {
-        final List<Report> own = reports.getOrDefault(order.accountId(), List.of());
-        for (int i = own.size() - 1; i >= 0; i--)
-        {
-            if (own.get(i) instanceof Report.OfOrder report && null != report.fill() &&
-                report.order().orderId() == order.orderId())
-            {
-                own.set(i, report.completed());
-                return;
-            }
-        }
-    }
-
     @Override
     public void onFill(final OrderInfo order, final AccountTrade fill)
     {
-        if (isWanted(order.accountId()))
+        assembler.onFill(order, fill);
+    }
+
+    private void onReport(final OrderReport report)
+    {
+        if (!report.isRelease())
         {
-            add(new Report.OfOrder(
-                OrderView.snapshotOf(order), null, fill, null, null, model.eventSeq(), model.clusterTimeNs(),
-                model.referenceData()));
+            add(new Report.OfOrder(report.copy(), model.referenceData()));
         }
     }
 
@@ -154,26 +133,14 @@ public final class ReportPublisher implements ModelObserver
     @Override
     public void onCommandEnd()
     {
+        assembler.onCommandEnd();
         listReports.forEach(this::add);
         listReports.clear();
         if (!reports.isEmpty())
         {
-            reports.values().forEach((ofAccount) -> ofAccount.replaceAll(this::withTrail));
             reports.forEach(this::publish);
             reports.clear();
         }
-    }
-
-    /** A stop's trailing distance comes in the event after its acceptance. */
-    private Report withTrail(final Report report)
-    {
-        if (report instanceof Report.OfOrder stop && OrderChange.ACCEPTED == stop.change() &&
-            stop.order().isConditional())
-        {
-            final OrderInfo later = model.order(stop.order().orderId());
-            return null == later ? stop : stop.trailingAs(OrderView.snapshotOf(later));
-        }
-        return report;
     }
 
     private void publish(final long accountId, final List<Report> ofCommand)
@@ -185,6 +152,7 @@ public final class ReportPublisher implements ModelObserver
     public void onReady(final ReadModel readModel, final long nowNs)
     {
         model = readModel;
+        assembler = new ReportAssembler(model, (accountId) -> !isReportedEarly && isWanted(accountId), this::onReport);
         logOutAll("the gateway has caught up with events that it has not reported");
     }
 

@@ -105,7 +105,7 @@ final class ReportQueue
 
     private boolean isReplayed(final Report report)
     {
-        return report instanceof Report.OfOrder change && change.eventSeq() <= replayedEventSeq;
+        return report instanceof Report.OfOrder change && change.report().eventSeq() <= replayedEventSeq;
     }
 
     /** The result must be the next message that is sent. */
@@ -114,7 +114,7 @@ final class ReportQueue
         final FixWriter message = writer.write(report);
         if (report instanceof Report.OfOrder change)
         {
-            session.onReport(change.eventSeq(), change.order().orderId());
+            session.onReport(change.report().eventSeq(), change.report().order().orderId());
         }
         return message;
     }

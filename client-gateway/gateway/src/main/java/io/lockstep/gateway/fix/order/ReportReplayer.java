@@ -7,10 +7,9 @@ import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.FixWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
+import io.lockstep.gateway.model.report.OrderReport;
 import io.lockstep.gateway.report.ReportId;
 import io.lockstep.gateway.report.ReportPage;
-import io.lockstep.gateway.report.StoredReport;
-import io.lockstep.projection.OrderChange;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
@@ -105,27 +104,21 @@ final class ReportReplayer
         });
     }
 
-    private void send(final List<StoredReport> page)
+    private void send(final List<OrderReport> page)
     {
         attempts = 0;
         // FIX folds the completion of an order by quote quantity into its last fill, and reports a replacement once.
         final List<Supplier<FixWriter>> messages = page.stream()
             .filter((report) -> report.eventSeq() <= seamEventSeq)
-            .filter((report) -> null != report.fill() || OrderChange.COMPLETED != report.change())
+            .filter((report) -> !report.isRelease())
             .filter((report) -> CloseReason.REPLACED != report.order().closeReason())
-            .<Supplier<FixWriter>>map((report) -> () -> queue.encode(reportOf(report))).toList();
-        final StoredReport last = page.isEmpty() ? null : page.get(page.size() - 1);
+            .<Supplier<FixWriter>>map(
+                (report) -> () -> queue.encode(new Report.OfOrder(report, shared.port.referenceData()))).toList();
+        final OrderReport last = page.isEmpty() ? null : page.get(page.size() - 1);
         sentEventSeq = null == last ? sentEventSeq : last.eventSeq();
         queue.replay(messages, null == last || last.eventSeq() > seamEventSeq ?
             () -> queue.release(seamEventSeq) :
             () -> fetch(() -> shared.store.after(accountId, last.accountSeq(), seamEventSeq)));
-    }
-
-    private Report reportOf(final StoredReport stored)
-    {
-        return new Report.OfOrder(stored.order(), stored.change(), stored.fill(), null,
-            stored.replacedClientOrderId().isEmpty() ? null : stored.replacedClientOrderId(), stored.eventSeq(),
-            stored.order().updateTimeNs(), shared.port.referenceData());
     }
 
     /** They queue behind the live reports that they include. */

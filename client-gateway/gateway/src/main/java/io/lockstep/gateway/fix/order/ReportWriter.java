@@ -9,6 +9,7 @@ import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.ExpiryReasonMapper;
 import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.gateway.model.order.PreventedMatch;
+import io.lockstep.gateway.model.report.OrderReport;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
@@ -136,25 +137,27 @@ final class ReportWriter
     boolean isSent(final Report report)
     {
         return !isPlain || report instanceof Report.OfOrder change &&
-            CloseReason.REPLACED != change.order().closeReason();
+            CloseReason.REPLACED != change.report().order().closeReason();
     }
 
     FixWriter write(final Report report)
     {
-        return report instanceof Report.OfOrder change ? execution(change) : list((Report.OfList)report);
+        return report instanceof Report.OfOrder change ? execution(change.report(), change.data()) :
+            list((Report.OfList)report);
     }
 
-    private FixWriter execution(final Report.OfOrder report)
+    private FixWriter execution(final OrderReport report, final ReferenceData data)
     {
         final OrderInfo order = report.order();
-        final Instrument instrument = report.data().instrument(order.instrumentId());
+        final Instrument instrument = data.instrument(order.instrumentId());
         final char status = OrderChange.COMPLETED == report.change() ? '2' : statusOf(order);
         final char execType = execTypeOf(report, status);
         // FIX 4.4 reports an unsolicited cancel under the order's own ClOrdID.
         final boolean isByStaff = isPlain && '4' == execType && order.isCancelledByStaff();
         final String cancelId = isByStaff ? "" : order.cancelClientOrderId();
+        // An event changes an order at most once.
         final FixWriter message = beginReport(order)
-            .add(EXEC_ID, report.execId())
+            .add(EXEC_ID, report.eventSeq() + "-" + order.orderId())
             .add(EXEC_TYPE, execType)
             .add(CL_ORD_ID, cancelId.isEmpty() ? order.clientOrderId() : cancelId)
             .add(ORIG_CL_ORD_ID, '5' == execType || '4' == execType ? previousIdOf(report) : null);
@@ -173,17 +176,17 @@ final class ReportWriter
         {
             addBinanceState(message, report, instrument);
         }
-        return null == report.fill() ? message : addFill(message, report.fill(), instrument, report.data());
+        return null == report.fill() ? message : addFill(message, report.fill(), instrument, data);
     }
 
-    private static String previousIdOf(final Report.OfOrder report)
+    private static String previousIdOf(final OrderReport report)
     {
         final OrderInfo order = report.order();
-        return null != report.replacedClientOrderId() ? report.replacedClientOrderId() :
+        return report.isReplacement() ? report.replacedClientOrderId() :
             order.oldClientOrderId().isEmpty() ? order.clientOrderId() : order.oldClientOrderId();
     }
 
-    private char execTypeOf(final Report.OfOrder report, final char status)
+    private char execTypeOf(final OrderReport report, final char status)
     {
         if (null != report.fill())
         {
@@ -191,7 +194,7 @@ final class ReportWriter
         }
         return switch (report.change())
         {
-            case ACCEPTED -> !isPlain ? '0' : null != report.replacedClientOrderId() ? '5' :
+            case ACCEPTED -> !isPlain ? '0' : report.isReplacement() ? '5' :
                 'A' == status ? 'A' : '0';
             case TRIGGERED -> isPlain ? 'D' : '0';
             case DECREMENTED -> isPlain ? 'D' : 'C';
@@ -343,7 +346,7 @@ final class ReportWriter
     }
 
     private static void addBinanceState(
-        final FixWriter message, final Report.OfOrder report, final Instrument instrument)
+        final FixWriter message, final OrderReport report, final Instrument instrument)
     {
         final OrderInfo order = report.order();
         final boolean isExpired = OrderChange.ENDED == report.change() && ExpiryReasonMapper.isExpired(order, true);
@@ -357,7 +360,7 @@ final class ReportWriter
         addExtras(message, order.extras());
         if (order.isConditional())
         {
-            addTrigger(message, report.trailingOrder());
+            addTrigger(message, order);
         }
         final PreventedMatch match = report.preventedMatch();
         if (null != match)

@@ -3,16 +3,17 @@ package io.lockstep.gateway.stream;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.ExecutionIds;
-import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.ExpiryReasonMapper;
 import io.lockstep.gateway.model.order.PreventedMatch;
+import io.lockstep.gateway.model.report.OrderReport;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderExtras;
 import io.lockstep.projection.OrderInfo;
+import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.sbe.common.OrderType;
@@ -26,99 +27,37 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/**
- * An {@code executionReport} message of the user data stream. It is encoded after its command or later, so it copies
- * the order's mutable fields.
- */
-final class ExecutionReport
+/** Writes a report as an {@code executionReport} message of the user data stream. Immutable. */
+final class ExecutionReportWriter
 {
     private static final int NO_TRADE = -1;
 
+    private final OrderReport report;
     private final OrderInfo order;
     private final OrderChange change;
     private final AccountTrade fill;
-    private final long executionId;
-    private final long timeNs;
-    private final String clientOrderId;
-    private final String oldClientOrderId;
-    private final long price;
-    private final long quantity;
-    private final long cumQuantity;
-    private final long cumQuoteAmount;
-    private final long workingTimeNs;
-    private final CloseReason closeReason;
+    private final OrderStatus status;
     private final OrderExtras extras;
-    private final long preventedQuantity;
-    private final PreventedMatch preventedMatch;
-    private final String cancelId;
-    private OrderStatus status;
-    private long trailingTimeNs = OrderInfo.NONE;
 
-    /** Captures the order's current state. For a fill, {@code change} is null; otherwise {@code fill} is null. */
-    ExecutionReport(
-        final OrderInfo order,
-        final OrderChange change,
-        final AccountTrade fill,
-        final ReadModel model,
-        final ExecutionIds ids)
+    ExecutionReportWriter(final OrderReport report)
     {
-        this.order = order;
-        this.change = change;
-        this.fill = fill;
-        final boolean isSecond = null == fill ? OrderChange.ACCEPTED == change : !fill.isBuyer();
-        this.executionId = isSecond ? ids.second(model.eventSeq()) : ids.first(model.eventSeq());
-        this.timeNs = model.clusterTimeNs();
-        this.clientOrderId = order.clientOrderId();
-        this.oldClientOrderId = order.oldClientOrderId();
-        this.price = order.price();
-        this.quantity = order.quantity();
-        this.cumQuantity = order.cumQuantity();
-        this.cumQuoteAmount = order.cumQuoteAmount();
-        this.workingTimeNs = order.workingTimeNs();
-        this.closeReason = order.closeReason();
-        this.status = order.status();
-        this.extras = order.extras();
-        this.preventedQuantity = order.preventedQuantity();
-        this.preventedMatch = isPrevention() ? model.preventedMatchOf(order) : null;
-        this.cancelId = order.cancelClientOrderId();
+        this.report = report;
+        order = report.order();
+        change = report.change();
+        fill = report.fill();
+        status = report.status();
+        extras = order.extras();
     }
 
-    private boolean isPrevention()
+    private long executionId(final ExecutionIds ids)
     {
-        return OrderChange.DECREMENTED == change || CloseReason.SELF_TRADE == closeReason;
+        final boolean isSecond = null == fill ? OrderChange.ACCEPTED == change : !fill.isBuyer();
+        return isSecond ? ids.second(report.eventSeq()) : ids.first(report.eventSeq());
     }
 
     private boolean isCancel()
     {
         return OrderChange.ENDED == change && OrderStatus.CANCELED == status;
-    }
-
-    OrderInfo order()
-    {
-        return order;
-    }
-
-    int instrumentId()
-    {
-        return order.instrumentId();
-    }
-
-    /** Returns 0, which is no asset, unless the report is for a fill. */
-    int feeAssetId()
-    {
-        return null == fill ? 0 : fill.feeAssetId();
-    }
-
-    /** Marks this fill as the last one of an order by quote quantity. */
-    void complete()
-    {
-        status = OrderStatus.FILLED;
-    }
-
-    /** A trailing stop activates in a later event, so its trailing time is known only at the end of the command. */
-    void onCommandEnd()
-    {
-        trailingTimeNs = order.trailingTimeNs();
     }
 
     /**
@@ -128,12 +67,12 @@ final class ExecutionReport
      */
     private long reportedQuantity(final boolean includesPrevented)
     {
-        if (OrderInfo.NONE != quantity)
+        if (OrderInfo.NONE != order.quantity())
         {
-            return quantity + (includesPrevented ? extras.decrementedQuantity() : 0);
+            return order.quantity() + (includesPrevented ? extras.decrementedQuantity() : 0);
         }
 
-        return order.isConditional() ? quantity : order.cumQuantity();
+        return order.isConditional() ? order.quantity() : report.finalCumQuantity();
     }
 
     private String executionType()
@@ -147,14 +86,16 @@ final class ExecutionReport
             case ACCEPTED, TRIGGERED -> "NEW";
             case AMENDED -> "REPLACED";
             case DECREMENTED -> "TRADE_PREVENTION";
-            default -> CloseReason.SELF_TRADE == closeReason ? "TRADE_PREVENTION" : "CANCELED";
+            default -> CloseReason.SELF_TRADE == order.closeReason() ? "TRADE_PREVENTION" : "CANCELED";
         };
     }
 
-    /** {@code feeAsset} is null unless the report is for a fill. */
-    void write(final JsonGenerator json, final Times times, final Instrument instrument, final Asset feeAsset)
+    void write(final JsonGenerator json, final Times times, final ReferenceData data, final ExecutionIds ids)
         throws IOException
     {
+        final Instrument instrument = data.instrument(order.instrumentId());
+        final Asset feeAsset = null == fill ? null : data.asset(fill.feeAssetId());
+        final String cancelId = order.cancelClientOrderId();
         final int priceScale = instrument.priceScale();
         final int quantityScale = instrument.quantityScale();
         final int quoteScale = instrument.quote().scale();
@@ -162,49 +103,49 @@ final class ExecutionReport
         final boolean isExpired =
             OrderChange.ENDED == change && ExpiryReasonMapper.isExpired(order, times.dialect().expiresOnStatusChange());
         json.writeStringField("e", "executionReport");
-        json.writeNumberField("E", times.of(timeNs));
+        json.writeNumberField("E", times.of(report.timeNs()));
         json.writeStringField("s", instrument.compactSymbol());
         json.writeStringField(
-            "c", !cancelId.isEmpty() && times.dialect().reportsIdOfCancel() ? cancelId : clientOrderId);
+            "c", !cancelId.isEmpty() && times.dialect().reportsIdOfCancel() ? cancelId : order.clientOrderId());
         json.writeStringField("S", order.side().name());
         json.writeStringField("o", order.orderType().name());
         json.writeStringField("f", order.timeInForce().name());
         decimal(json, "q", reportedQuantity(times.dialect().countsPreventedQuantity()), quantityScale);
-        decimal(json, "p", isPegged() ? 0 : price, priceScale);
+        decimal(json, "p", isPegged() ? 0 : order.price(), priceScale);
         decimal(json, "P", order.stopPrice(), priceScale);
         if (0 != order.trailingDelta())
         {
             json.writeNumberField("d", order.trailingDelta());
         }
-        if (OrderInfo.NONE != trailingTimeNs)
+        if (OrderInfo.NONE != order.trailingTimeNs())
         {
-            json.writeNumberField("D", times.of(trailingTimeNs));
+            json.writeNumberField("D", times.of(order.trailingTimeNs()));
         }
         decimal(json, "F", order.displayQuantity(), quantityScale);
         json.writeNumberField("g", order.orderListId());
-        json.writeStringField("C", isCancel() && !isExpired ? clientOrderId : oldClientOrderId);
+        json.writeStringField("C", isCancel() && !isExpired ? order.clientOrderId() : order.oldClientOrderId());
         json.writeStringField("x", isExpired ? "EXPIRED" : executionType());
-        json.writeStringField("X", isExpired ? "EXPIRED" : OrderInfo.statusName(status, closeReason));
+        json.writeStringField("X", isExpired ? "EXPIRED" : OrderInfo.statusName(status, order.closeReason()));
         json.writeStringField("r", isExpired ? ExpiryReasonMapper.rejectReason(order) : ExpiryReasonMapper.NO_REJECT);
         json.writeNumberField("i", order.orderId());
         decimal(json, "l", null == fill ? 0 : fill.trade().quantity(), quantityScale);
-        decimal(json, "z", cumQuantity, quantityScale);
+        decimal(json, "z", order.cumQuantity(), quantityScale);
         decimal(json, "L", null == fill ? 0 : fill.trade().price(), priceScale);
         decimal(json, "n", null == fill ? 0 : fill.fee(), null == feeAsset ? 0 : feeAsset.scale());
         json.writeStringField("N", null == feeAsset ? null : feeAsset.code());
-        json.writeNumberField("T", times.of(timeNs));
+        json.writeNumberField("T", times.of(report.timeNs()));
         json.writeNumberField("t", null == fill ? NO_TRADE : fill.trade().tradeId());
-        json.writeNumberField("I", executionId);
+        json.writeNumberField("I", executionId(ids));
         json.writeBooleanField("w", isInBook());
         json.writeBooleanField("m", null != fill && fill.isMaker());
         json.writeBooleanField("M", false);
         json.writeNumberField("O", times.of(order.createTimeNs()));
-        decimal(json, "Z", cumQuoteAmount, quoteScale);
+        decimal(json, "Z", order.cumQuoteAmount(), quoteScale);
         decimal(json, "Y", null == fill ? 0 : fill.trade().quoteAmount(), quoteScale);
         decimal(json, "Q", order.quoteQuantity(), quoteScale);
-        if (OrderInfo.NONE != workingTimeNs)
+        if (OrderInfo.NONE != order.workingTimeNs())
         {
-            json.writeNumberField("W", times.of(workingTimeNs));
+            json.writeNumberField("W", times.of(order.workingTimeNs()));
         }
         if (null != order.selfTradePrevention() && SelfTradePrevention.NULL_VAL != order.selfTradePrevention())
         {
@@ -238,9 +179,9 @@ final class ExecutionReport
             json.writeStringField("gOT", "PRICE_LEVEL");
             json.writeNumberField("gOV", extras.pegOffset());
         }
-        if (isPegged() && OrderInfo.NONE != price)
+        if (isPegged() && OrderInfo.NONE != order.price())
         {
-            decimal(json, "gp", price, instrument.priceScale());
+            decimal(json, "gp", order.price(), instrument.priceScale());
         }
     }
 
@@ -251,13 +192,13 @@ final class ExecutionReport
         {
             json.writeStringField("eR", ExpiryReasonMapper.expiryReason(order));
         }
-        if (0 != preventedQuantity)
+        if (0 != order.preventedQuantity())
         {
-            decimal(json, "A", preventedQuantity, instrument.quantityScale());
+            decimal(json, "A", order.preventedQuantity(), instrument.quantityScale());
         }
-        if (null != preventedMatch)
+        if (null != report.preventedMatch())
         {
-            final PreventedMatch match = preventedMatch;
+            final PreventedMatch match = report.preventedMatch();
             final boolean isTaker = match.takerOrderId() == order.orderId();
             json.writeNumberField("v", match.matchId());
             decimal(json, "B", isTaker ? match.takerQuantity() : match.makerQuantity(), instrument.quantityScale());
@@ -276,7 +217,7 @@ final class ExecutionReport
     {
         final boolean isOpen = OrderStatus.NEW == status || OrderStatus.PARTIALLY_FILLED == status;
         final boolean canRest = TimeInForce.GTC == order.timeInForce() || TimeInForce.GTD == order.timeInForce();
-        return isOpen && canRest && OrderType.MARKET != order.orderType() && OrderInfo.NONE != price;
+        return isOpen && canRest && OrderType.MARKET != order.orderType() && OrderInfo.NONE != order.price();
     }
 
     private static void decimal(
