@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -75,9 +76,11 @@ public final class FollowTrades
         return new Checkpoint(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseUnsignedLong(parts[2]));
     }
 
+    /** A kill in the middle of a write must leave the old checkpoint. */
     private static void write(final Path file, final Checkpoint checkpoint) throws IOException
     {
-        Files.writeString(file, checkpoint.eventSeq() + " " + checkpoint.position() + " " +
-            Long.toUnsignedString(checkpoint.chainHash()));
+        final Path next = Files.writeString(file.resolveSibling(file.getFileName() + ".next"),
+            checkpoint.eventSeq() + " " + checkpoint.position() + " " + Long.toUnsignedString(checkpoint.chainHash()));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }
