@@ -3,7 +3,7 @@ package io.lockstep.gateway.report;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.lockstep.gateway.model.history.AccountTrade;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.json.Json;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
@@ -54,7 +54,7 @@ final class ReplayEncoder
             .correlationId(correlationId);
     }
 
-    byte[] report(final OrderReport stored)
+    byte[] report(final ChangeReport stored)
     {
         final OrderView order = (OrderView)stored.order();
         final AccountTrade fill = stored.fill();
@@ -82,7 +82,7 @@ final class ReplayEncoder
         return bytes(report.limit() + ReplacementTrailer.LENGTH);
     }
 
-    private static ExecType execTypeOf(final OrderReport stored)
+    private static ExecType execTypeOf(final ChangeReport stored)
     {
         return null != stored.fill() ? ExecType.TRADE : switch (stored.change())
         {

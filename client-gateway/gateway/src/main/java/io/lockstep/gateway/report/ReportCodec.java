@@ -3,7 +3,7 @@ package io.lockstep.gateway.report;
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.file.OrderCodec;
 import io.lockstep.gateway.model.history.AccountTrade;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.OrderView;
@@ -11,7 +11,7 @@ import io.lockstep.projection.OrderView;
 import java.util.Arrays;
 import java.util.List;
 
-/** The journal's format of an {@link OrderReport}, without its numbers. Stateless. */
+/** The journal's format of an {@link ChangeReport}, without its numbers. Stateless. */
 final class ReportCodec
 {
     /** The journal stores the index, so add at the end. */
@@ -23,7 +23,7 @@ final class ReportCodec
     {
     }
 
-    static void write(final OrderReport report, final ModelSerializer image)
+    static void write(final ChangeReport report, final ModelSerializer image)
     {
         final OrderView order = (OrderView)report.order();
         image.code((short)CHANGES.indexOf(report.change()));
@@ -43,7 +43,7 @@ final class ReportCodec
         }
     }
 
-    static OrderReport read(final long accountSeq, final long eventSeq, final byte[] bytes)
+    static ChangeReport read(final long accountSeq, final long eventSeq, final byte[] bytes)
     {
         final ModelSerializer image = ModelSerializer.of(bytes);
         final OrderChange change = CHANGES.get(image.code((short)0));
@@ -53,7 +53,7 @@ final class ReportCodec
             .cancelledByStaff(image.isSince(11) && image.value(false));
         final AccountTrade fill = image.value(false) ? AccountTrade.NONE.image(image) : null;
 
-        return new OrderReport(accountSeq, eventSeq, order.updateTimeNs(), order, change, fill, null, image.text(""),
+        return new ChangeReport(accountSeq, eventSeq, order.updateTimeNs(), order, change, fill, null, image.text(""),
             image.hasMore() ? image.value(0L) : OrderInfo.NONE, OrderInfo.NONE);
     }
 }

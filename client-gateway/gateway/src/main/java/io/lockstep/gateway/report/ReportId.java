@@ -1,6 +1,6 @@
 package io.lockstep.gateway.report;
 
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +25,7 @@ public record ReportId(long eventSeq, long orderId)
         return orderId > 0;
     }
 
-    boolean names(final OrderReport report)
+    boolean names(final ChangeReport report)
     {
         return eventSeq == report.eventSeq() && orderId == report.order().orderId();
     }

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.report;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.sbe.client.ReplayStatus;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.MutableLong;
@@ -50,7 +50,7 @@ final class ReportJournal implements AutoCloseable
     /** @param previousEventSeq the account has no report between that event and this report. */
     private record Entry(long accountSeq, long eventSeq, long previousEventSeq, long[] links, byte[] payload)
     {
-        OrderReport report()
+        ChangeReport report()
         {
             return ReportCodec.read(accountSeq, eventSeq, payload);
         }
@@ -268,7 +268,7 @@ final class ReportJournal implements AutoCloseable
             return ReportPage.of(null == head ? ReplayStatus.EXPIRED : ReplayStatus.COMPLETE);
         }
         final long lastSeq = Math.min(head.accountSeq, accountSeq + PAGE_LENGTH);
-        final OrderReport[] reports = new OrderReport[(int)(lastSeq - accountSeq)];
+        final ChangeReport[] reports = new ChangeReport[(int)(lastSeq - accountSeq)];
         Entry entry = ceiling(head, Entry::accountSeq, lastSeq);
         for (int i = reports.length - 1; i >= 0; i--)
         {

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.report;
 
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.sbe.client.ReplayStatus;
 
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param reports empty unless the status is COMPLETE, and at the end of the account's reports.
  */
-public record ReportPage(ReplayStatus status, List<OrderReport> reports)
+public record ReportPage(ReplayStatus status, List<ChangeReport> reports)
 {
     static ReportPage of(final ReplayStatus status)
     {

@@ -5,7 +5,7 @@ import io.lockstep.gateway.cluster.EventRecorder;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.history.AccountTrade;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.gateway.model.report.ReportAssembler;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
@@ -122,9 +122,9 @@ public final class ReportRecorder implements EventRecorder
         assembler.onFill(order, fill);
     }
 
-    private void record(final OrderReport report)
+    private void record(final ChangeReport report)
     {
-        if (OrderReport.UNNUMBERED != report.accountSeq())
+        if (ChangeReport.UNNUMBERED != report.accountSeq())
         {
             payload.clear();
             ReportCodec.write(report, payload);

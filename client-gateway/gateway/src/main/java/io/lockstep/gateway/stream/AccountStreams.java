@@ -7,7 +7,7 @@ import io.lockstep.gateway.model.BalanceView;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.OrderListView;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.gateway.model.report.ReportAssembler;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.OrderChange;
@@ -125,11 +125,11 @@ final class AccountStreams
         changedAssets.clear();
     }
 
-    private void publish(final OrderReport report)
+    private void publish(final ChangeReport report)
     {
         if (!report.isRelease())
         {
-            final OrderReport kept = report.copy();
+            final ChangeReport kept = report.copy();
             final ReferenceData data = model.referenceData();
             queue.add(hub.accountTopics(kept.order().accountId()),
                 (json, times) -> new ExecutionReportWriter(kept).write(json, times, data, executionIds));

@@ -6,7 +6,7 @@ import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.ExpiryReasonMapper;
 import io.lockstep.gateway.model.order.PreventedMatch;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
@@ -32,14 +32,14 @@ final class ExecutionReportWriter
 {
     private static final int NO_TRADE = -1;
 
-    private final OrderReport report;
+    private final ChangeReport report;
     private final OrderInfo order;
     private final OrderChange change;
     private final AccountTrade fill;
     private final OrderStatus status;
     private final OrderExtras extras;
 
-    ExecutionReportWriter(final OrderReport report)
+    ExecutionReportWriter(final ChangeReport report)
     {
         this.report = report;
         order = report.order();

@@ -2,7 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.aeron.exceptions.AeronException;
 import io.lockstep.gateway.model.AccountView;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.gateway.report.ReportRecorder;
 import io.lockstep.gateway.report.ReportStore;
 import io.lockstep.projection.OrderView;
@@ -165,9 +165,9 @@ class ReportBackfillerTest
         for (int count = -1; count != texts.size(); )
         {
             count = texts.size();
-            for (final OrderReport report : store.after(accountId, count, 0).join().reports())
+            for (final ChangeReport report : store.after(accountId, count, 0).join().reports())
             {
-                final OrderView order = report.order();
+                final OrderView order = (OrderView)report.order();
                 texts.add(Arrays.asList(
                     report.accountSeq(), report.eventSeq(), report.change(), report.fill(),
                     report.replacedClientOrderId(), order.terms(), order.progress(), order.extras(),

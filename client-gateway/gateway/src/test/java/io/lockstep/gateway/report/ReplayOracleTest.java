@@ -4,7 +4,7 @@ import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.gateway.cluster.EventRecorder;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -104,7 +104,7 @@ class ReplayOracleTest
         {
             final ReportPage page = store.after(accountId, index, 0).join();
             assertFalse(page.reports().isEmpty(), name + ": " + page.status() + " after " + index);
-            for (final OrderReport report : page.reports())
+            for (final ChangeReport report : page.reports())
             {
                 final byte[] bytes = encoder.report(report);
                 final DirectBuffer live = sent.get(index++);

@@ -2,7 +2,7 @@ package io.lockstep.gateway.report;
 
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.file.OrderCodec;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.projection.OrderTerms;
 import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderType;
@@ -64,7 +64,7 @@ class ReportJournalTest
         final ModelSerializer image = ModelSerializer.empty();
         final OrderTerms terms = new OrderTerms(orderId, OWN, 1, "id", 1, 1, 0, 0, 0, 0, Side.BUY, OrderType.LIMIT,
             TimeInForce.GTC, SelfTradePrevention.NONE, 0, 0);
-        ReportCodec.write(OrderReport.ofAcceptance(0, 0, new OrderView(terms, OrderCodec.BLANK.progress())), image);
+        ReportCodec.write(ChangeReport.ofAcceptance(0, 0, new OrderView(terms, OrderCodec.BLANK.progress())), image);
         return Arrays.copyOf(image.array(), image.length());
     }
 
@@ -93,7 +93,7 @@ class ReportJournalTest
 
     private static String text(final ReportPage page)
     {
-        final List<OrderReport> reports = page.reports();
+        final List<ChangeReport> reports = page.reports();
         return reports.isEmpty() ? page.status().name() :
             reports.get(0).order().orderId() + ".." + reports.get(reports.size() - 1).order().orderId();
     }

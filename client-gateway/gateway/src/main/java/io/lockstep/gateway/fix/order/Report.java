@@ -1,7 +1,7 @@
 package io.lockstep.gateway.fix.order;
 
 import io.lockstep.gateway.model.order.OrderListView;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.common.CloseReason;
@@ -31,7 +31,7 @@ sealed interface Report
     }
 
     /** @param report a copy. */
-    record OfOrder(OrderReport report, ReferenceData data) implements Report
+    record OfOrder(ChangeReport report, ReferenceData data) implements Report
     {
         @Override
         public long accountId()

@@ -4,7 +4,7 @@ import io.lockstep.gateway.cluster.ModelObserver;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.OrderListView;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.gateway.model.report.ReportAssembler;
 import io.lockstep.projection.OrderChange;
 import io.lockstep.projection.OrderInfo;
@@ -73,7 +73,7 @@ public final class ReportPublisher implements ModelObserver
             accountSeqs.put(order.accountId(), accountSeq);
             earlyEventSeqs.add(eventSeq);
             publish(order.accountId(),
-                List.of(new Report.OfOrder(OrderReport.ofAcceptance(accountSeq, eventSeq, order), data)));
+                List.of(new Report.OfOrder(ChangeReport.ofAcceptance(accountSeq, eventSeq, order), data)));
         }
     }
 
@@ -102,7 +102,7 @@ public final class ReportPublisher implements ModelObserver
         assembler.onFill(order, fill);
     }
 
-    private void onReport(final OrderReport report)
+    private void onReport(final ChangeReport report)
     {
         if (!report.isRelease())
         {

@@ -7,7 +7,7 @@ import io.lockstep.gateway.fix.FixSession;
 import io.lockstep.gateway.fix.FixWriter;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.gateway.report.ReportId;
 import io.lockstep.gateway.report.ReportPage;
 import io.lockstep.sbe.common.CloseReason;
@@ -104,7 +104,7 @@ final class ReportReplayer
         });
     }
 
-    private void send(final List<OrderReport> page)
+    private void send(final List<ChangeReport> page)
     {
         attempts = 0;
         // FIX folds the completion of an order by quote quantity into its last fill, and reports a replacement once.
@@ -114,7 +114,7 @@ final class ReportReplayer
             .filter((report) -> CloseReason.REPLACED != report.order().closeReason())
             .<Supplier<FixWriter>>map(
                 (report) -> () -> queue.encode(new Report.OfOrder(report, shared.port.referenceData()))).toList();
-        final OrderReport last = page.isEmpty() ? null : page.get(page.size() - 1);
+        final ChangeReport last = page.isEmpty() ? null : page.get(page.size() - 1);
         sentEventSeq = null == last ? sentEventSeq : last.eventSeq();
         queue.replay(messages, null == last || last.eventSeq() > seamEventSeq ?
             () -> queue.release(seamEventSeq) :

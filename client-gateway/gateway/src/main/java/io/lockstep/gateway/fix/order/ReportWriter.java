@@ -9,7 +9,7 @@ import io.lockstep.gateway.model.history.AccountTrade;
 import io.lockstep.gateway.model.order.ExpiryReasonMapper;
 import io.lockstep.gateway.model.order.OrderListView;
 import io.lockstep.gateway.model.order.PreventedMatch;
-import io.lockstep.gateway.model.report.OrderReport;
+import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderChange;
@@ -146,7 +146,7 @@ final class ReportWriter
             list((Report.OfList)report);
     }
 
-    private FixWriter execution(final OrderReport report, final ReferenceData data)
+    private FixWriter execution(final ChangeReport report, final ReferenceData data)
     {
         final OrderInfo order = report.order();
         final Instrument instrument = data.instrument(order.instrumentId());
@@ -179,14 +179,14 @@ final class ReportWriter
         return null == report.fill() ? message : addFill(message, report.fill(), instrument, data);
     }
 
-    private static String previousIdOf(final OrderReport report)
+    private static String previousIdOf(final ChangeReport report)
     {
         final OrderInfo order = report.order();
         return report.isReplacement() ? report.replacedClientOrderId() :
             order.oldClientOrderId().isEmpty() ? order.clientOrderId() : order.oldClientOrderId();
     }
 
-    private char execTypeOf(final OrderReport report, final char status)
+    private char execTypeOf(final ChangeReport report, final char status)
     {
         if (null != report.fill())
         {
@@ -346,7 +346,7 @@ final class ReportWriter
     }
 
     private static void addBinanceState(
-        final FixWriter message, final OrderReport report, final Instrument instrument)
+        final FixWriter message, final ChangeReport report, final Instrument instrument)
     {
         final OrderInfo order = report.order();
         final boolean isExpired = OrderChange.ENDED == report.change() && ExpiryReasonMapper.isExpired(order, true);

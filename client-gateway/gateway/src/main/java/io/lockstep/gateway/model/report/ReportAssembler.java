@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * Turns the read model's order changes into {@link OrderReport}s, in the order of their events.
+ * Turns the read model's order changes into {@link ChangeReport}s, in the order of their events.
  * <p>
  * Later events of a command complete two kinds of reports: those of an order by quote quantity, and the acceptance of a
  * stop. Such a report and all that follow it wait for the end of the command. Confined to the model's thread.
@@ -26,17 +26,17 @@ public final class ReportAssembler implements ModelListener
     private final long[] accountSeqs = new long[2];
     private final ReadModel model;
     private final LongPredicate isAccountWanted;
-    private final Consumer<OrderReport> sink;
+    private final Consumer<ChangeReport> sink;
     private long numberedEventSeq;
     private OrderInfo replaced;
 
     /** @param live the model's own order, which the rest of the command changes. */
-    private record Held(OrderReport report, OrderInfo live)
+    private record Held(ChangeReport report, OrderInfo live)
     {
     }
 
-    /** @param sink must {@linkplain OrderReport#copy copy} a report that it keeps beyond the call. */
-    public ReportAssembler(final ReadModel model, final LongPredicate isAccountWanted, final Consumer<OrderReport> sink)
+    /** @param sink must {@linkplain ChangeReport#copy copy} a report that it keeps beyond the call. */
+    public ReportAssembler(final ReadModel model, final LongPredicate isAccountWanted, final Consumer<ChangeReport> sink)
     {
         this.model = model;
         this.isAccountWanted = isAccountWanted;
@@ -67,8 +67,8 @@ public final class ReportAssembler implements ModelListener
 
         final boolean isPrevention = OrderChange.DECREMENTED == change || CloseReason.SELF_TRADE == order.closeReason();
         final boolean sharesEvent = null != replaced && model.isAtReplacement();
-        add(new OrderReport(
-            sharesEvent ? OrderReport.UNNUMBERED : accountSeqs[0], model.eventSeq(), model.clusterTimeNs(), order,
+        add(new ChangeReport(
+            sharesEvent ? ChangeReport.UNNUMBERED : accountSeqs[0], model.eventSeq(), model.clusterTimeNs(), order,
             change, null, isPrevention ? model.preventedMatchOf(order) : null, null == old ? "" : old.clientOrderId(),
             null == old ? OrderInfo.NONE : old.orderId(), OrderInfo.NONE));
     }
@@ -77,7 +77,7 @@ public final class ReportAssembler implements ModelListener
     {
         for (int i = held.size() - 1; i >= 0; i--)
         {
-            final OrderReport report = held.get(i).report();
+            final ChangeReport report = held.get(i).report();
             if (null != report.fill() && report.order().orderId() == order.orderId())
             {
                 held.set(i, new Held(report.with(report.order(), OrderChange.COMPLETED, OrderInfo.NONE), order));
@@ -91,12 +91,12 @@ public final class ReportAssembler implements ModelListener
     {
         if (isAccountWanted.test(order.accountId()))
         {
-            add(new OrderReport(accountSeqs[fill.isBuyer() ? 0 : 1], model.eventSeq(), model.clusterTimeNs(), order,
+            add(new ChangeReport(accountSeqs[fill.isBuyer() ? 0 : 1], model.eventSeq(), model.clusterTimeNs(), order,
                 null, fill, null, "", OrderInfo.NONE, OrderInfo.NONE));
         }
     }
 
-    private void add(final OrderReport report)
+    private void add(final ChangeReport report)
     {
         if (held.isEmpty() && !isByQuote(report) && !isAcceptedStop(report))
         {
@@ -108,12 +108,12 @@ public final class ReportAssembler implements ModelListener
         }
     }
 
-    private static boolean isByQuote(final OrderReport report)
+    private static boolean isByQuote(final ChangeReport report)
     {
         return OrderInfo.NONE == report.order().quantity();
     }
 
-    private static boolean isAcceptedStop(final OrderReport report)
+    private static boolean isAcceptedStop(final ChangeReport report)
     {
         return OrderChange.ACCEPTED == report.change() && report.order().isConditional();
     }
@@ -135,7 +135,7 @@ public final class ReportAssembler implements ModelListener
         }
     }
 
-    private static OrderReport finish(final OrderReport report, final OrderInfo live)
+    private static ChangeReport finish(final ChangeReport report, final OrderInfo live)
     {
         return report.with(
             isAcceptedStop(report) ? ((OrderView)report.order()).withTrailOf(live) : report.order(), report.change(),

@@ -20,7 +20,7 @@ import io.lockstep.sbe.common.OrderStatus;
  * @param finalCumQuantity of an order by quote quantity, at the end of the command; {@link OrderInfo#NONE} for other
  *     orders. The journal does not keep it.
  */
-public record OrderReport(
+public record ChangeReport(
     long accountSeq,
     long eventSeq,
     long timeNs,
@@ -35,21 +35,21 @@ public record OrderReport(
     public static final long UNNUMBERED = 0;
 
     /** The acceptance of an order that replaces none. */
-    public static OrderReport ofAcceptance(final long accountSeq, final long eventSeq, final OrderInfo order)
+    public static ChangeReport ofAcceptance(final long accountSeq, final long eventSeq, final OrderInfo order)
     {
-        return new OrderReport(accountSeq, eventSeq, order.createTimeNs(), order, OrderChange.ACCEPTED, null, null, "",
+        return new ChangeReport(accountSeq, eventSeq, order.createTimeNs(), order, OrderChange.ACCEPTED, null, null, "",
             OrderInfo.NONE, OrderInfo.NONE);
     }
 
     /** Returns an immutable report, which later events do not change. */
-    public OrderReport copy()
+    public ChangeReport copy()
     {
         return with(OrderView.snapshotOf(order), change, finalCumQuantity);
     }
 
-    OrderReport with(final OrderInfo newOrder, final OrderChange newChange, final long newFinalCumQuantity)
+    ChangeReport with(final OrderInfo newOrder, final OrderChange newChange, final long newFinalCumQuantity)
     {
-        return new OrderReport(accountSeq, eventSeq, timeNs, newOrder, newChange, fill, preventedMatch,
+        return new ChangeReport(accountSeq, eventSeq, timeNs, newOrder, newChange, fill, preventedMatch,
             replacedClientOrderId, replacedOrderId, newFinalCumQuantity);
     }
 
