@@ -140,6 +140,8 @@ public record NodeConfiguration(
         "part of sessions.max that SBE keys cannot take, for gateways, bridges, feeds and staff");
     private static final Setting<Long> SESSIONS_PER_KEY = KEYS.add("sessions.per.key",
         Rule.number(2, 1_000, "sessions"), "" + SessionLimits.DEFAULT.perKey(), "sessions of one SBE key");
+    private static final Setting<Boolean> COUNTS_FILE_TRADERS = KEYS.add(ChangedDefault.FILE_TRADER_SESSIONS,
+        Rule.flag(), "whether sessions.reserved is also kept from the traders of the principals file");
     private static final Setting<Long> REQUIRED_PEERS = KEYS.add("start.requires.peers", Rule.number(0, 99, "nodes"),
         "0", "peers that must be running before this node joins; if they form a majority, it also waits until they " +
         "have elected a leader");
@@ -361,7 +363,8 @@ public record NodeConfiguration(
     private static SessionLimits sessionLimits(final SettingValues values)
     {
         final SessionLimits limits = new SessionLimits(
-            values.getInt(MAX_SESSIONS), values.getInt(RESERVED_SESSIONS), values.getInt(SESSIONS_PER_KEY));
+            values.getInt(MAX_SESSIONS), values.getInt(RESERVED_SESSIONS), values.getInt(SESSIONS_PER_KEY),
+            values.get(COUNTS_FILE_TRADERS));
         if (limits.reserved() > limits.total())
         {
             throw values.error(RESERVED_SESSIONS,

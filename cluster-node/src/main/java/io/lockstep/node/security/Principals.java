@@ -355,9 +355,16 @@ public final class Principals
         {
             return "it has just exceeded its limit on messages or on logons";
         }
+        if (principal.isIssued())
+        {
+            return issued.exceededLimit(principal.id());
+        }
         final long maxSessions = maxSessionsById.getOrDefault(principal.id(), Long.MAX_VALUE);
-        return principal.isIssued() ? issued.exceededLimit(principal.id()) :
-            issued.sessionsFromFile(principal.id()) >= maxSessions ? "it has " + maxSessions + " sessions" : null;
+        if (issued.sessionsFromFile(principal.id()) >= maxSessions)
+        {
+            return "it has " + maxSessions + " sessions";
+        }
+        return principal.isOnlyTrader() ? issued.exceededLimitOfFileTraders() : null;
     }
 
     /** Returns the principal once for each secret with which it may log on. */

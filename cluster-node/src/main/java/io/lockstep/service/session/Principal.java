@@ -29,7 +29,7 @@ public final class Principal
      * its orders are cancelled.
      */
     private static final int MAX_ACCOUNTS_TO_CANCEL = 1_000;
-    private static final int ROLES_WITHOUT_MESSAGE_LIMIT =
+    private static final int ROLES_OF_VENUE =
         Role.GATEWAY.bit | Role.CASHIER.bit | Role.ADMIN.bit | Role.BRIDGE.bit | Role.NODE.bit;
 
     private final String id;
@@ -139,6 +139,12 @@ public final class Principal
     public boolean isIssued()
     {
         return NOT_ISSUED != issuedTimeNs;
+    }
+
+    /** Whether it is a customer, with no role of the venue's own processes or staff. */
+    public boolean isOnlyTrader()
+    {
+        return has(Role.TRADER) && 0 == (roles & ROLES_OF_VENUE);
     }
 
     long issuedTimeNs()
@@ -267,7 +273,7 @@ public final class Principal
     /** Whether its messages count against a limit. Those of the venue's own processes and of staff do not. */
     public boolean isMetered()
     {
-        return !hasAny(ROLES_WITHOUT_MESSAGE_LIMIT) && !id.isEmpty();
+        return !hasAny(ROLES_OF_VENUE) && !id.isEmpty();
     }
 
     /** Its account if it has exactly one, and otherwise 0. */

@@ -51,7 +51,12 @@ public final class SessionRevoker
         }
         else
         {
-            issued.onOpenFromFile(session.id(), session.principal().id());
+            final boolean isTrader = session.principal().isOnlyTrader();
+            if (isTrader && null != issued.exceededLimitOfFileTraders())
+            {
+                surplusSessionIds.add(session.id());
+            }
+            issued.onOpenFromFile(session.id(), session.principal().id(), isTrader);
         }
     }
 

@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * The valid API keys with the permission SBE, each of which is a principal, and all open sessions. The service thread
@@ -19,6 +21,7 @@ public final class IssuedPrincipals
     /** By the digest of the API key, in hex. */
     private final Map<String, Grant> grants = new ConcurrentSkipListMap<>();
     private final Map<Long, String> filePrincipalIdsBySession = new ConcurrentSkipListMap<>();
+    private final Set<Long> fileTraderSessionIds = new ConcurrentSkipListSet<>();
     private final KeyActivities activities = new KeyActivities();
     private volatile List<String> sessionPrincipalIds = List.of();
     private volatile SessionLimits limits = SessionLimits.DEFAULT;
@@ -83,13 +86,20 @@ public final class IssuedPrincipals
     /** Returns the limit that one more session would exceed, or null. */
     public String exceededLimit(final String principalId)
     {
-        final List<String> open = sessionPrincipalIds;
-        if (open.size() >= limits.ofAllKeys())
-        {
-            return "all SBE keys together have " + limits.ofAllKeys() + " sessions";
-        }
-        return Collections.frequency(open, principalId) >= limits.perKey() ?
-            "it has " + limits.perKey() + " sessions" : null;
+        return Collections.frequency(sessionPrincipalIds, principalId) >= limits.perKey() ?
+            "it has " + limits.perKey() + " sessions" : exceededShare();
+    }
+
+    /** As {@link #exceededLimit}, for a trader of the file. */
+    public String exceededLimitOfFileTraders()
+    {
+        return limits.countsFileTraders() ? exceededShare() : null;
+    }
+
+    private String exceededShare()
+    {
+        final int count = sessionPrincipalIds.size() + (limits.countsFileTraders() ? fileTraderSessionIds.size() : 0);
+        return count >= limits.ofAllKeys() ? "all traders together have " + limits.ofAllKeys() + " sessions" : null;
     }
 
     /** One element for each open session of an issued principal. */
@@ -99,14 +109,19 @@ public final class IssuedPrincipals
     }
 
     /** Counts a session of a principal from the file, which may set a limit too. */
-    public void onOpenFromFile(final long sessionId, final String principalId)
+    public void onOpenFromFile(final long sessionId, final String principalId, final boolean isTrader)
     {
         filePrincipalIdsBySession.put(sessionId, principalId);
+        if (isTrader)
+        {
+            fileTraderSessionIds.add(sessionId);
+        }
     }
 
     public void onClose(final long sessionId)
     {
         filePrincipalIdsBySession.remove(sessionId);
+        fileTraderSessionIds.remove(sessionId);
     }
 
     public int sessionsFromFile(final String principalId)

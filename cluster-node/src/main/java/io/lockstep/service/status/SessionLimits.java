@@ -6,10 +6,11 @@ package io.lockstep.service.status;
  * @param total of all principals.
  * @param reserved the part of the total that SBE keys cannot take.
  * @param perKey of one SBE key.
+ * @param countsFileTraders whether the traders of the principals file share the limit of all SBE keys.
  */
-public record SessionLimits(int total, int reserved, int perKey)
+public record SessionLimits(int total, int reserved, int perKey, boolean countsFileTraders)
 {
-    public static final SessionLimits DEFAULT = new SessionLimits(100, 20, 8);
+    public static final SessionLimits DEFAULT = new SessionLimits(100, 20, 8, false);
 
     /** Returns the limit on the sessions of all SBE keys together. */
     public int ofAllKeys()

@@ -10,6 +10,7 @@ import io.lockstep.service.session.Principal;
 import io.lockstep.service.session.SessionRevoker;
 import io.lockstep.service.status.IssuedPrincipals;
 import io.lockstep.service.status.KeyActivities;
+import io.lockstep.service.status.SessionLimits;
 import io.lockstep.settings.SettingsException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -216,6 +217,27 @@ class ChallengeAuthenticatorTest implements SessionProxy
         sessions.onOpen(first);
         assertEquals("rejected", logOn(plain("firm")));
         assertNotEquals("rejected", logOn(plain("lax")));
+        sessions.onClose(first.id());
+        assertNotEquals("rejected", logOn(plain("firm")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TRADER, true, true", "TRADER, false, false", "'TRADER,CASHIER', true, false"})
+    void shouldKeepTheReserveFromTheTradersOfTheFile(
+        final String roles, final boolean countsFileTraders, final boolean isRejected) throws IOException
+    {
+        final IssuedPrincipals open = new IssuedPrincipals();
+        open.limits(new SessionLimits(10, 8, 8, countsFileTraders));
+        open.sessionPrincipalIds(List.of("a key"));
+        final SessionRevoker sessions = new SessionRevoker((principal) -> true, open);
+        principals = withFirm("roles=" + roles + " accounts=5").with(open);
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> featureLevel);
+        final ConnectedSession first =
+            new ConnectedSession(null, Principal.decode(logOn(plain("firm")).getBytes(StandardCharsets.US_ASCII)));
+
+        sessions.onOpen(first);
+        assertEquals(isRejected, "rejected".equals(logOn(plain("firm"))));
+        assertEquals(isRejected, null != open.exceededLimit("another key"));
         sessions.onClose(first.id());
         assertNotEquals("rejected", logOn(plain("firm")));
     }
