@@ -14,6 +14,7 @@
   <modules>
     <module>sbe-schemas</module>
     <module>sbe-schemas/runtime</module>
+    <module>sbe-schemas/server-runtime</module>
     <module>cluster-node</module>
     <module>client-gateway</module>
     <!-- Before the bridge, whose tests run against these. -->
@@ -97,6 +98,7 @@
     <dependencies>
       <dependency><groupId>io.lockstep</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>server-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>projection</artifactId><version>${project.version}</version></dependency>
@@ -106,7 +108,7 @@
       <dependency><groupId>io.lockstep</groupId><artifactId>market</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>settlement-bridge</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-      <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>io.lockstep</groupId><artifactId>server-runtime</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
 
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-archive</artifactId><version>${aeron.version}</version></dependency>

@@ -11,7 +11,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>engines</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>tools</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>server-runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>settlement-bridge</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

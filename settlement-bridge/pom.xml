@@ -11,7 +11,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>server-runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>projection</artifactId></dependency>
     <dependency>
@@ -27,7 +27,7 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>server-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Tests read the bridge's tables through the gateway. -->

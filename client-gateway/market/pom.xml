@@ -8,7 +8,7 @@
   <name>Lockstep :: Live Market</name>
   <description>The simulated market, and the replay of files</description>
   <dependencies>
-    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>server-runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>tools</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

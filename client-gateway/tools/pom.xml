@@ -8,7 +8,7 @@
   <name>Lockstep :: Tool clients</name>
   <description>The HTTP, WebSocket, FIX and SBE clients that all tools share</description>
   <dependencies>
-    <dependency><groupId>io.lockstep</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>server-runtime</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>

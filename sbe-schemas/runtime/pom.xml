@@ -9,31 +9,10 @@
   <properties>
     <test.jit>${test.jit.hot}</test.jit>
   </properties>
-  <description>Configuration, networking, logging, metrics and idle strategies that all processes share</description>
+  <description>The media driver, idle strategies, clocks and key files that the client and the servers share</description>
   <dependencies>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-archive</artifactId></dependency>
-    <!-- Optional, so that users of the client keep their own logging. -->
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <!-- Test support for the other modules: it compares their keys and metrics with the manual. -->
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>testing</id>
-            <goals><goal>test-jar</goal></goals>
-            <configuration>
-              <includes><include>io/lockstep/*/testing/**</include></includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

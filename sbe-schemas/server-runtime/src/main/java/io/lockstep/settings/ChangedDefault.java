@@ -100,6 +100,9 @@ public enum ChangedDefault
     CLUSTER_CREATION("start.creates.cluster", "node", V0_8, "true", "false",
         "nodes that have all lost their disks form an empty cluster",
         "Release 0.7.0 rejects the key, so set it by hand only after the last chance of a rollback"),
+    FILE_TRADER_SESSIONS("sessions.count.file.traders", "node", V0_8, "false", "true",
+        "traders of the principals file can take the sessions that gateways and staff need",
+        "Raise `sessions.max` first if all traders together need more than 80 sessions. Release 0.7.0 rejects the key"),
     DISK_RESERVE("disk.reserve.percent", "node", V0_8, "0", "5",
         "all nodes exit together when their disks are full, and no customer can cancel",
         "New orders get `BUSY` while only the reserve is free. It needs feature level 9. " +
