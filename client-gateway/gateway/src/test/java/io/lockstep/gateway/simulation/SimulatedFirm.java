@@ -55,6 +55,8 @@ final class SimulatedFirm extends NoOpListener
     private final SplittableRandom random;
     private final Side side;
     private boolean isGapAnnounced;
+    /** After a restore, the next number that the client names may be a lower one. */
+    private boolean mayGoBack;
     private int orderCount;
 
     SimulatedFirm(final SimulatedCluster cluster, final SplittableRandom random, final long accountId, final Side side)
@@ -165,6 +167,7 @@ final class SimulatedFirm extends NoOpListener
         assertTrue(hasLostReports || accountSeq >= lastSeq, () -> "report " + (accountSeq + 1) + " is repeated");
         lastSeq = accountSeq;
         isGapAnnounced = false;
+        mayGoBack = false;
     }
 
     private void count(final ExecutionReportDecoder report)
@@ -191,6 +194,11 @@ final class SimulatedFirm extends NoOpListener
         trace.add(reason + " after " + lastAccountSeq);
         isGapAnnounced = true;
         awaitsSnapshot = true;
+        mayGoBack |= ReplayStatus.UNKNOWN_SEQUENCE == reason;
+        if (mayGoBack && ReplayStatus.UNAVAILABLE == reason && lastAccountSeq >= 0)
+        {
+            lastSeq = Math.min(lastSeq, lastAccountSeq);
+        }
         if (ReplayStatus.UNAVAILABLE != reason || ExchangeClient.FROM_SNAPSHOT == lastAccountSeq)
         {
             hasLostReports = true;
