@@ -10,7 +10,6 @@ public final class FixRejectException extends RuntimeException
     private final SessionRejectReason reason;
     private final int tag;
 
-    /** A tag of 0 or less names no field. */
     public FixRejectException(final SessionRejectReason reason, final int tag, final String text)
     {
         super(ApiException.abbreviate(text), null, false, false);
@@ -31,6 +30,12 @@ public final class FixRejectException extends RuntimeException
     public SessionRejectReason reason()
     {
         return reason;
+    }
+
+    /** An invalid number is named too, unless it is no number at all. */
+    boolean namesTag()
+    {
+        return tag > 0 || SessionRejectReason.INVALID_TAG_NUMBER == reason && Frame.NO_NUMBER != tag;
     }
 
     public int tag()

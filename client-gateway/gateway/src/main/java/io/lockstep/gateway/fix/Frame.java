@@ -10,6 +10,8 @@ record Frame(int[] tags, String[] values, String fault)
     /** Bytes that are no message. The session rules say to ignore them. */
     static final Frame GARBLED = fatal(null);
     static final long NO_SEQ_NUM = -1;
+    /** Stands for a tag that is not a number. */
+    static final int NO_NUMBER = Integer.MIN_VALUE;
 
     private static final int MAX_SEQ_NUM_DIGITS = 18;
 

@@ -135,19 +135,20 @@ final class FrameDecoder extends ByteToMessageDecoder
         return index;
     }
 
-    /** Returns 0 for anything but a few digits. */
+    /** Returns {@link Frame#NO_NUMBER} for anything but a few digits, which may have a minus sign. */
     private static int numberOf(final byte[] bytes, final int begin, final int end)
     {
-        int number = 0;
-        for (int i = begin; i < end; i++)
+        final int first = '-' == bytes[begin] ? begin + 1 : begin;
+        int number = first < end ? 0 : Frame.NO_NUMBER;
+        for (int i = first; i < end; i++)
         {
-            if (bytes[i] < '0' || bytes[i] > '9' || i - begin == MAX_TAG_DIGITS)
+            if (bytes[i] < '0' || bytes[i] > '9' || i - first == MAX_TAG_DIGITS)
             {
-                return 0;
+                return Frame.NO_NUMBER;
             }
             number = 10 * number + bytes[i] - '0';
         }
-        return number;
+        return first == begin ? number : -number;
     }
 
     /** Skips to where the next message may begin. */

@@ -51,7 +51,8 @@ final class MessageParser
                     new FixRejectException(dictionary.isDefined(tag) ?
                         SessionRejectReason.TAG_NOT_DEFINED_FOR_MESSAGE : SessionRejectReason.UNDEFINED_TAG, tag,
                         "tag " + tag + ": is not a field of " + body.name()) :
-                    new FixRejectException(SessionRejectReason.INVALID_TAG_NUMBER, 0, "a tag must be a number above 0");
+                    new FixRejectException(SessionRejectReason.INVALID_TAG_NUMBER, tag,
+                        "a tag must be a number above 0");
             }
             if (message.has(tag))
             {

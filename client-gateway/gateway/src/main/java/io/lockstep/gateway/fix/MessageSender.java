@@ -142,7 +142,7 @@ final class MessageSender
     FixWriter rejectOf(final long seqNum, final String type, final FixRejectException error)
     {
         final FixWriter reject = referringTo(MsgTypes.REJECT, seqNum, type);
-        if (error.tag() > 0)
+        if (error.namesTag())
         {
             reject.add(Tags.REF_TAG_ID, error.tag());
         }

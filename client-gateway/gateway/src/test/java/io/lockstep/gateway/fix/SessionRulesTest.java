@@ -184,11 +184,11 @@ class SessionRulesTest
         "11=a|55=X|54=1|40=2|18=G;    18;   5;  5;  'ExecInst(18): must be one of 6; not G'",
         "11=a|55=X|54=1|40=1|38=1e3;  38;   6;  6;  OrderQty(38): must be a decimal number, not 1e3",
         "11=a|55=X|54=1|40=1|55=Y;    55;   13; 13; Symbol(55): appears more than once",
-        "11=a|55=X|54=1|40=1|0=1;     null; 0;  0;  a tag must be a number above 0",
+        "11=a|55=X|54=1|40=1|0=1;     0;    0;  0;  a tag must be a number above 0",
         "11=a|55=X|54=1|40=2|3>=1;    null; 0;  0;  a tag must be a number above 0",
         "11=a|55=X|54=1|40=2|4294967340=1; null; 0; 0; a tag must be a number above 0",
         "11=a|55=X|54=1|40=1|=1;      null; 0;  0;  a tag must be a number above 0",
-        "11=a|55=X|54=1|40=1|-1=1;    null; 0;  0;  a tag must be a number above 0"})
+        "11=a|55=X|54=1|40=1|-1=1;    -1;   0;  0;  a tag must be a number above 0"})
     void shouldRejectWhatBreaksTheDictionaryAndGoOn(
         final String body, final String tag, final int reason, final int binanceReason, final String text)
         throws IOException

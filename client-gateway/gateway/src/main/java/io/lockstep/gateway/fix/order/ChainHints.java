@@ -5,22 +5,45 @@ import java.util.Map;
 
 /**
  * The latest order of each chain that a session has replaced recently. A cancel by the chain's OrderID thus need not
- * wait for the read model. A stale or missing hint only costs that wait. Thread-safe.
+ * wait for the read model. A stale or missing hint only costs that wait. It also has the ClOrdIDs of recently rejected
+ * changes, which a pipelined request may name as its order. Thread-safe.
  */
 final class ChainHints
 {
     private static final int MAX_CHAINS = 1_024;
 
     private final Map<Long, Long> latestByChain = new LinkedHashMap<>();
+    private final Map<String, String> acceptedByRejectedId = new LinkedHashMap<>();
 
     synchronized void put(final long chainOrderId, final long orderId)
     {
-        latestByChain.remove(chainOrderId);
-        latestByChain.put(chainOrderId, orderId);
-        if (latestByChain.size() > MAX_CHAINS)
+        putLast(latestByChain, chainOrderId, orderId);
+    }
+
+    private static <T> void putLast(final Map<T, T> map, final T key, final T value)
+    {
+        map.remove(key);
+        map.put(key, value);
+        if (map.size() > MAX_CHAINS)
         {
-            latestByChain.remove(latestByChain.keySet().iterator().next());
+            map.remove(map.keySet().iterator().next());
         }
+    }
+
+    synchronized void onRejected(final String clientOrderId, final String acceptedClientOrderId)
+    {
+        putLast(acceptedByRejectedId, clientOrderId, acceptedClientOrderId);
+    }
+
+    synchronized void onReused(final String clientOrderId)
+    {
+        acceptedByRejectedId.remove(clientOrderId);
+    }
+
+    /** Returns the ClOrdID that the order kept when a change with this one was rejected, or null. */
+    synchronized String acceptedIdOf(final String rejectedClientOrderId)
+    {
+        return acceptedByRejectedId.get(rejectedClientOrderId);
     }
 
     synchronized long latestOf(final long chainOrderId)

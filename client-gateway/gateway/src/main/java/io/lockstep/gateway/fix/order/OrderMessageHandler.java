@@ -17,12 +17,10 @@ import io.lockstep.gateway.fix.order.EvictedOrderFinder.ClosedOrder;
 import io.lockstep.gateway.fix.order.OrderChangePlanner.RacingFill;
 import io.lockstep.gateway.fix.order.OrderTranslator.Route;
 import io.lockstep.gateway.json.Decimals;
-import io.lockstep.gateway.limits.RateLimits;
 import io.lockstep.gateway.limits.RateUsage;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
-import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.order.ChainRole;
@@ -32,20 +30,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import static io.lockstep.gateway.fix.order.OrderTags.CL_LIST_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.CL_ORD_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.LAST_RPT_REQUESTED;
-import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_COUNT;
-import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_MAX;
-import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_RESET_INTERVAL;
-import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_RESET_INTERVAL_RESOLUTION;
-import static io.lockstep.gateway.fix.order.OrderTags.LIMIT_TYPE;
 import static io.lockstep.gateway.fix.order.OrderTags.MASS_CANCEL_REQUEST_TYPE;
 import static io.lockstep.gateway.fix.order.OrderTags.MASS_STATUS_REQ_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.MASS_STATUS_REQ_TYPE;
-import static io.lockstep.gateway.fix.order.OrderTags.NO_LIMIT_INDICATORS;
 import static io.lockstep.gateway.fix.order.OrderTags.ORDER_QTY;
 import static io.lockstep.gateway.fix.order.OrderTags.ORD_STATUS_REQ_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.ORIG_CL_ORD_ID;
@@ -53,7 +44,6 @@ import static io.lockstep.gateway.fix.order.OrderTags.PEG_PRICE_TYPE;
 import static io.lockstep.gateway.fix.order.OrderTags.POSS_RESEND;
 import static io.lockstep.gateway.fix.order.OrderTags.PRICE;
 import static io.lockstep.gateway.fix.order.OrderTags.RECV_WINDOW;
-import static io.lockstep.gateway.fix.order.OrderTags.REQ_ID;
 import static io.lockstep.gateway.fix.order.OrderTags.SIDE;
 import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
 import static io.lockstep.gateway.fix.order.OrderTags.TOTAL_AFFECTED_ORDERS;
@@ -89,14 +79,6 @@ final class OrderMessageHandler
     /** Each call needs an idempotency key of its own. Confined to the event loop. */
     private int callCount;
 
-    /**
-     * @param order the latest of the chain that a request names, or null.
-     * @param isAmbiguous whether the request has two ids, and the client order id is not known to be of that chain.
-     */
-    private record Found(OrderInfo order, boolean isAmbiguous)
-    {
-    }
-
     /** What the handlers of one session share. */
     record Context(
         OrderSessions shared,
@@ -128,6 +110,10 @@ final class OrderMessageHandler
     /** Returns the task that starts the request; null for a type that the profile lacks. Throws for a bad message. */
     Runnable parse()
     {
+        if (isPlain && placesPlainOrder())
+        {
+            hints.onReused(message.required(CL_ORD_ID));
+        }
         return switch (message.type())
         {
             case "D" -> newOrder();
@@ -284,7 +270,7 @@ final class OrderMessageHandler
             lookUp(name, error, (found) ->
             {
                 if (isOfOldOrder(error) && OrderChangePlanner.isOpen(found.order()) && !found.isAmbiguous() &&
-                    hasOtherIds(found.order(), hint))
+                    found.hasOtherIds(hint))
                 {
                     final OrderIdentifier latest = new OrderIdentifier(found.order().orderId(), null);
                     queue.execute(command(OrderTranslator.cancel(message, latest), ackKey, this::rejectChange));
@@ -297,7 +283,7 @@ final class OrderMessageHandler
     }
 
     /** The exchange has compared the ids with a chain's first order, although they may agree on its last. */
-    private ApiException withClosedChain(final ApiException error, final Found found)
+    private ApiException withClosedChain(final ApiException error, final FoundOrder found)
     {
         if (!"F".equals(message.type()) || RejectCode.UNKNOWN_ORDER != error.reject() || !oldOrder().hasBoth() ||
             found.isAmbiguous() || OrderChangePlanner.isOpen(found.order()))
@@ -310,22 +296,26 @@ final class OrderMessageHandler
             isEvicted ? "no open order has these ids" : "order " + found.order().orderId() + " has already closed");
     }
 
-    /** An order with the very ids that were just rejected has been placed since, and is not meant. */
-    private static boolean hasOtherIds(final OrderInfo order, final OrderIdentifier name)
-    {
-        return !order.clientOrderId().equals(name.clientOrderId()) ||
-            (name.hasBoth() && order.orderId() != name.orderId());
-    }
-
     private void rejectChange(final ApiException error)
     {
         lookUp(oldOrder(), error, (found) -> rejectChange(error, found));
     }
 
     /** Rejects F or G with the status of its order, which the core may still know after the model has evicted it. */
-    private void rejectChange(final ApiException error, final Found found)
+    private void rejectChange(final ApiException error, final FoundOrder found)
     {
         final OrderIdentifier name = oldOrder();
+        final String acceptedId = hints.acceptedIdOf(name.clientOrderId());
+        if (null != acceptedId && (null == found.order() || found.isAmbiguous()))
+        {
+            // The request was sent behind a change that has been rejected since (FIX 4.4, matrix D.2.c).
+            lookUp(new OrderIdentifier(name.orderId(), acceptedId), error, (kept) -> rejectWithId(error, kept));
+            return;
+        }
+        if ("G".equals(message.type()) && null != found.order())
+        {
+            hints.onRejected(message.required(CL_ORD_ID), found.order().clientOrderId());
+        }
         final Instrument instrument = shared.port.referenceData().instrument(message.required(SYMBOL));
         final boolean isUnknownToCore =
             "F".equals(message.type()) && RejectCode.UNKNOWN_ORDER == error.reject() && !name.hasBoth();
@@ -339,10 +329,21 @@ final class OrderMessageHandler
             .thenAccept((closed) -> queue.guard(() -> rejectChangeOfEvicted(error, closed)));
     }
 
+    private void rejectWithId(final ApiException error, final FoundOrder kept)
+    {
+        if (null == kept.order() || kept.isAmbiguous())
+        {
+            answer(rejects.change(message, error, kept.order()));
+            return;
+        }
+        hints.onRejected(message.required(CL_ORD_ID), kept.order().clientOrderId());
+        answer(rejects.changeBehindReject(message, error, kept.order()));
+    }
+
     private void rejectChangeOfEvicted(final ApiException error, final ClosedOrder closed)
     {
         final OrderInfo order = null == closed ? null : closed.order();
-        final ApiException reason = withClosedChain(error, new Found(order, false));
+        final ApiException reason = withClosedChain(error, new FoundOrder(order, false));
         answer(rejects.change(message, reason, order, null != closed && closed.isOrderIdKnown()));
     }
 
@@ -649,19 +650,7 @@ final class OrderMessageHandler
                 rejectMessage(failed.error());
                 return;
             }
-            final List<RateUsage> limits =
-                Stream.concat(Stream.of(messages), ((CallResult.OrderCounts)result).counts().stream())
-                    .filter((usage) -> RateLimits.NONE != usage.limit()).toList();
-            final FixWriter response = session.message("XLR")
-                .add(REQ_ID, message.required(REQ_ID))
-                .add(NO_LIMIT_INDICATORS, limits.size());
-            limits.forEach((usage) -> response
-                .add(LIMIT_TYPE, messages == usage ? '2' : '1')
-                .add(LIMIT_COUNT, usage.count())
-                .add(LIMIT_MAX, usage.limit())
-                .add(LIMIT_RESET_INTERVAL, usage.intervalNum())
-                .add(LIMIT_RESET_INTERVAL_RESOLUTION, Character.toLowerCase(usage.interval().charAt(0))));
-            answer(response);
+            answer(LimitsWriter.write(session, message, messages, ((CallResult.OrderCounts)result).counts()));
         });
     }
 
@@ -711,7 +700,7 @@ final class OrderMessageHandler
     }
 
     /** Reads an order for a reply that must state its status. Without the model it rejects the message. */
-    private void lookUp(final OrderIdentifier name, final ApiException fallback, final Consumer<Found> consumer)
+    private void lookUp(final OrderIdentifier name, final ApiException fallback, final Consumer<FoundOrder> consumer)
     {
         final long accountId = session.key().accountId();
         shared.port.read(
@@ -719,7 +708,7 @@ final class OrderMessageHandler
             (model) ->
             {
                 final AccountView account = model.account(accountId);
-                queue.guard(() -> consumer.accept(null == account ? new Found(null, false) : find(name, account)));
+                queue.guard(() -> consumer.accept(null == account ? FoundOrder.NONE : FoundOrder.of(name, account)));
                 return null;
             },
             () ->
@@ -728,15 +717,6 @@ final class OrderMessageHandler
                 return null;
             },
             Runnable::run);
-    }
-
-    private static Found find(final OrderIdentifier name, final AccountView account)
-    {
-        final OrderInfo named = null == name.clientOrderId() ? null : account.latestOfChain(name.clientOrderId());
-        final OrderInfo order = OrderInfo.NONE == name.orderId() ? named : account.latestOfChain(name.orderId());
-        final boolean isAmbiguous =
-            name.hasBoth() && null != order && (null == named || order.orderId() != named.orderId());
-        return new Found(OrderView.snapshotOf(order), isAmbiguous);
     }
 
     private void call(final Route route, final Consumer<CallResult> consumer)

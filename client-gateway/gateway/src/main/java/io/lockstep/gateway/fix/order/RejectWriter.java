@@ -138,6 +138,22 @@ final class RejectWriter
     FixWriter change(
         final FixMessage request, final ApiException error, final OrderInfo order, final boolean isOrderIdKnown)
     {
+        return change(request, error, order, isOrderIdKnown, request.optional(ORIG_CL_ORD_ID));
+    }
+
+    /** For a request that names the ClOrdID of a rejected change. The reply has the last accepted one instead. */
+    FixWriter changeBehindReject(final FixMessage request, final ApiException error, final OrderInfo order)
+    {
+        return change(request, error, order, true, order.clientOrderId());
+    }
+
+    private FixWriter change(
+        final FixMessage request,
+        final ApiException error,
+        final OrderInfo order,
+        final boolean isOrderIdKnown,
+        final String origClientOrderId)
+    {
         final char status = null == order ? '8' : reports.statusOf(order);
         final FixWriter message = replyTo(request, "9")
             .add(ORDER_ID, isOrderIdKnown ? Long.toString(reports.orderIdOf(order)) : ReportWriter.NO_ORDER_ID)
@@ -145,8 +161,8 @@ final class RejectWriter
             .add(CXL_REJ_RESPONSE_TO, "F".equals(request.type()) ? '1' : '2')
             .add(CXL_REJ_REASON, null == order ? 1 : ReportWriter.isClosed(status) ? 0 :
                 RejectCode.DUPLICATE_CLIENT_ORDER_ID == error.reject() ? 6 : OTHER);
-        echo(request, message, CL_ORD_ID, ORIG_CL_ORD_ID);
-        return addError(message, error);
+        echo(request, message, CL_ORD_ID);
+        return addError(message.add(ORIG_CL_ORD_ID, origClientOrderId), error);
     }
 
     /** For Binance's profile. */

@@ -78,6 +78,26 @@ class FixRecoveryTest
         }
     }
 
+    /** FIX 4.4, matrix D.2.c. */
+    @Test
+    void shouldNameTheAcceptedIdWhenAChangeFollowsARejectedOne() throws IOException
+    {
+        try (RawFixClient client = connect("PIPELINED", 1).logOn(ALICE))
+        {
+            client.send("D", "11=px", BID).next("8", "150=0");
+            hit();
+            client.next("8", "150=F");
+
+            client.send("G", "11=py|41=px", BID.replace("44=10", "44=90000000")).send("G", "11=pz|41=py", BID);
+            client.send("F", "11=pc|41=pz|55=BTCUSDT|54=1");
+
+            client.next("9", "11=py", "41=px", "39=1");
+            client.next("9", "11=pz", "41=px", "39=1", "434=2");
+            client.next("9", "11=pc", "41=px", "39=1", "434=1");
+            client.send("F", "11=pd|41=px|55=BTCUSDT|54=1").next("8", "150=4");
+        }
+    }
+
     @Test
     void shouldPlaceARecentResentOrderThatIsUnseen() throws IOException
     {
