@@ -12,6 +12,7 @@ import io.aeron.logbuffer.LogBufferDescriptor;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.NodeProcesses;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;

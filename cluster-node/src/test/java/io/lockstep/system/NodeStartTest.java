@@ -5,6 +5,7 @@ import io.lockstep.node.storage.SnapshotTrigger;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.NodeProcesses;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;

@@ -4,6 +4,7 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.NodeProcesses;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;

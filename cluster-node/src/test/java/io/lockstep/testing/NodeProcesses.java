@@ -1,9 +1,7 @@
-package io.lockstep.system;
+package io.lockstep.testing;
 
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.node.NodeConfiguration;
-import io.lockstep.testing.Await;
-import io.lockstep.testing.TestCluster;
 
 import java.io.File;
 import java.io.IOException;
@@ -25,7 +23,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs the nodes of a {@link TestCluster} as processes, of this build or of a release. */
-final class NodeProcesses implements AutoCloseable
+public final class NodeProcesses implements AutoCloseable
 {
     /** Folders and jars of this build. */
     private static final Pattern OWN_CLASSES = Pattern.compile("[/\\\\]target[/\\\\]");
@@ -36,20 +34,20 @@ final class NodeProcesses implements AutoCloseable
     private final List<String> wrapper;
 
     /** @param dir receives the configurations and the logs. */
-    NodeProcesses(final Path dir)
+    public NodeProcesses(final Path dir)
     {
         this(dir, List.of());
     }
 
     /** @param wrapper a command that replaces itself with the one in its further arguments. */
-    NodeProcesses(final Path dir, final List<String> wrapper)
+    public NodeProcesses(final Path dir, final List<String> wrapper)
     {
         this.wrapper = wrapper;
         this.dir = dir;
     }
 
     /** The product's classes come from these jars or folders, and those of its libraries from today's class path. */
-    static String classPathWith(final Path... classes)
+    public static String classPathWith(final Path... classes)
     {
         Stream.of(classes).forEach((entry) -> assertTrue(Files.exists(entry), entry + " exists"));
         return Stream.concat(
@@ -59,7 +57,7 @@ final class NodeProcesses implements AutoCloseable
             .collect(Collectors.joining(File.pathSeparator));
     }
 
-    void start(final TestCluster cluster, final int nodeId, final String classPath) throws IOException
+    public void start(final TestCluster cluster, final int nodeId, final String classPath) throws IOException
     {
         final Properties properties = cluster.properties(nodeId);
         // The first release does not know these keys.
@@ -81,7 +79,7 @@ final class NodeProcesses implements AutoCloseable
         nodes.put(nodeId, node);
     }
 
-    String read(final int nodeId, final String path)
+    public String read(final int nodeId, final String path)
     {
         try (InputStream body =
             URI.create("http://127.0.0.1:" + httpPorts.get(nodeId) + path).toURL().openStream())
@@ -94,7 +92,7 @@ final class NodeProcesses implements AutoCloseable
         }
     }
 
-    void awaitReady(final int nodeId)
+    public void awaitReady(final int nodeId)
     {
         Await.until(() -> "node " + nodeId + " is ready: " + log(nodeId), () ->
         {
@@ -103,12 +101,12 @@ final class NodeProcesses implements AutoCloseable
         });
     }
 
-    void assertAlive(final int nodeId)
+    public void assertAlive(final int nodeId)
     {
         assertTrue(nodes.get(nodeId).isAlive(), () -> "node " + nodeId + " runs: " + log(nodeId));
     }
 
-    String log(final int nodeId)
+    public String log(final int nodeId)
     {
         try
         {
@@ -120,13 +118,21 @@ final class NodeProcesses implements AutoCloseable
         }
     }
 
-    void stop(final int nodeId)
+    /** Returns a line of the kernel's status of the process, such as RssAnon, in MiB. */
+    public long memoryMib(final int nodeId, final String name) throws IOException
+    {
+        return Files.readAllLines(Path.of("/proc/" + nodes.get(nodeId).pid() + "/status")).stream()
+            .filter((line) -> line.startsWith(name + ':'))
+            .mapToLong((line) -> Long.parseLong(line.replaceAll("\\D", "")) >> 10).sum();
+    }
+
+    public void stop(final int nodeId)
     {
         nodes.get(nodeId).destroy();
         nodes.get(nodeId).onExit().join();
     }
 
-    void kill(final int nodeId)
+    public void kill(final int nodeId)
     {
         nodes.get(nodeId).destroyForcibly().onExit().join();
     }
