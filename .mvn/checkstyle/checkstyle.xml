@@ -17,7 +17,16 @@
     <property name="files" value="^(?!.*[\/\\]src[\/\\]main[\/\\].*[\/\\]lockstep[\/\\]core[\/\\]).*$"/>
     <property name="message" value="in the core"/>
   </module>
+  <module name="SuppressionSingleFilter">
+    <property name="files" value="^(?!.*[\/\\]src[\/\\]main[\/\\].*[\/\\]lockstep[\/\\](core|service)[\/\\]).*$"/>
+    <property name="id" value="nestedConditional"/>
+  </module>
   <module name="TreeWalker">
+    <module name="MatchXpath">
+      <property name="id" value="nestedConditional"/>
+      <property name="query" value="//QUESTION//QUESTION"/>
+      <message key="matchxpath.match" value="a decision with several outcomes reads as checks that return, not as nested ?:"/>
+    </module>
     <module name="ImportControl">
       <property name="file" value="${config_loc}/import-control.xml"/>
       <property name="path" value="^.*[\\/]src[\\/]main[\\/].*$"/>

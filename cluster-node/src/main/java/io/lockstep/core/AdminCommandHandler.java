@@ -107,10 +107,9 @@ final class AdminCommandHandler
         final boolean isExchangeWide = NULL_VALUE == accountId;
         final Account account = isExchangeWide ? null : state.ubs.account(accountId);
         final int least = isExchangeWide ? OrderRateLimiter.UNLIMITED : OrderRateLimiter.EXCHANGE_WIDE;
+        final boolean isKnown = isExchangeWide || (null != account && ExchangeLimits.REVENUE_ACCOUNT_ID != accountId);
         final RejectCode code =
-            !isExchangeWide && (null == account || ExchangeLimits.REVENUE_ACCOUNT_ID == accountId) ?
-            RejectCode.UNKNOWN_ACCOUNT :
-            perTenSeconds < least || perDay < least ? RejectCode.INVALID_REFERENCE_DATA : RejectCode.NONE;
+            checkLimit(isKnown, RejectCode.UNKNOWN_ACCOUNT, Math.min(perTenSeconds, perDay) >= least);
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, accountId, NULL_VALUE, 0, 0, NO_REQUEST_ID);
@@ -141,9 +140,8 @@ final class AdminCommandHandler
     CommandOutcome setOrderLimits(final int instrumentId, final OrderLimits limits)
     {
         final boolean isExchangeWide = OrderCountLimiter.EXCHANGE_WIDE == instrumentId;
-        final RejectCode code = !isExchangeWide && null == state.referenceData.instrument(instrumentId) ?
-            RejectCode.UNKNOWN_INSTRUMENT :
-            limits.isValid(isExchangeWide) ? RejectCode.NONE : RejectCode.INVALID_REFERENCE_DATA;
+        final boolean isKnown = isExchangeWide || null != state.referenceData.instrument(instrumentId);
+        final RejectCode code = checkLimit(isKnown, RejectCode.UNKNOWN_INSTRUMENT, limits.isValid(isExchangeWide));
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
@@ -161,10 +159,10 @@ final class AdminCommandHandler
 
     CommandOutcome setFillLimit(final int instrumentId, final int maxFills)
     {
+        final boolean isKnown =
+            FillLimits.EXCHANGE_WIDE == instrumentId || null != state.referenceData.instrument(instrumentId);
         final RejectCode code =
-            FillLimits.EXCHANGE_WIDE != instrumentId && null == state.referenceData.instrument(instrumentId) ?
-            RejectCode.UNKNOWN_INSTRUMENT :
-            FillLimits.isValid(instrumentId, maxFills) ? RejectCode.NONE : RejectCode.INVALID_REFERENCE_DATA;
+            checkLimit(isKnown, RejectCode.UNKNOWN_INSTRUMENT, FillLimits.isValid(instrumentId, maxFills));
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
@@ -178,6 +176,15 @@ final class AdminCommandHandler
         state.fillLimits.set(instrumentId, maxFills);
         events.onFillLimitChanged(instrumentId, maxFills, state.orderCounts.limits(instrumentId));
         return outcome;
+    }
+
+    private static RejectCode checkLimit(final boolean isOwnerKnown, final RejectCode ifUnknown, final boolean isValid)
+    {
+        if (!isOwnerKnown)
+        {
+            return ifUnknown;
+        }
+        return isValid ? RejectCode.NONE : RejectCode.INVALID_REFERENCE_DATA;
     }
 
     private RejectCode checkFees(

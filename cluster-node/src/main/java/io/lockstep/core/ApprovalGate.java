@@ -38,10 +38,14 @@ final class ApprovalGate
      */
     RejectCode admit(final MoneyCommand command, final BalanceReason reason)
     {
-        final ApprovalKind kind = BalanceReason.ADJUSTMENT == reason ? ApprovalKind.ADJUSTMENT :
-            BalanceReason.WITHDRAWAL == reason ? ApprovalKind.WITHDRAWAL :
-            BalanceReason.WITHDRAWAL_HOLD == reason ? ApprovalKind.WITHDRAWAL_HOLD :
-            BalanceReason.DEPOSIT == reason ? ApprovalKind.DEPOSIT : ApprovalKind.TRANSFER;
+        final ApprovalKind kind = switch (reason)
+        {
+            case ADJUSTMENT -> ApprovalKind.ADJUSTMENT;
+            case WITHDRAWAL -> ApprovalKind.WITHDRAWAL;
+            case WITHDRAWAL_HOLD -> ApprovalKind.WITHDRAWAL_HOLD;
+            case DEPOSIT -> ApprovalKind.DEPOSIT;
+            default -> ApprovalKind.TRANSFER;
+        };
         final long threshold = approvals.rule(command.assetId).threshold(kind);
         if (NULL_VALUE == threshold || Math.abs(command.amount) <= threshold)
         {
@@ -90,8 +94,15 @@ final class ApprovalGate
     /** Otherwise one administrator could issue a cashier's key, and use it before or after revoking it. */
     RejectCode checkKeyMayMoveMoney()
     {
-        return !isStrict() ? RejectCode.NONE : isRequesterRevoked() ? RejectCode.UNKNOWN_API_KEY :
-            null != approvals.ofKey(requester.personId) ? RejectCode.SAME_PERSON : RejectCode.NONE;
+        if (!isStrict())
+        {
+            return RejectCode.NONE;
+        }
+        if (isRequesterRevoked())
+        {
+            return RejectCode.UNKNOWN_API_KEY;
+        }
+        return null != approvals.ofKey(requester.personId) ? RejectCode.SAME_PERSON : RejectCode.NONE;
     }
 
     boolean isStrict()
@@ -131,8 +142,11 @@ final class ApprovalGate
         {
             return RejectCode.UNKNOWN_API_KEY;
         }
-        return null != approvals.ofKey(requester.personId) ? RejectCode.SAME_PERSON :
-            approvals.keyCount() < ExchangeLimits.MAX_UNAPPROVED_KEYS ? RejectCode.NONE : RejectCode.BUSY;
+        if (null != approvals.ofKey(requester.personId))
+        {
+            return RejectCode.SAME_PERSON;
+        }
+        return approvals.keyCount() < ExchangeLimits.MAX_UNAPPROVED_KEYS ? RejectCode.NONE : RejectCode.BUSY;
     }
 
     /**

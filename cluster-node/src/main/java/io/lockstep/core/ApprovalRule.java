@@ -24,7 +24,12 @@ public final class ApprovalRule
 
     long threshold(final ApprovalKind kind)
     {
-        return ApprovalKind.ADJUSTMENT == kind ? adjustmentsAbove : ApprovalKind.DEPOSIT == kind ? depositsAbove :
-            ApprovalKind.TRANSFER == kind ? transfersAbove : withdrawalsAbove;
+        return switch (kind)
+        {
+            case ADJUSTMENT -> adjustmentsAbove;
+            case DEPOSIT -> depositsAbove;
+            case TRANSFER -> transfersAbove;
+            default -> withdrawalsAbove;
+        };
     }
 }

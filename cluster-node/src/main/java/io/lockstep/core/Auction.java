@@ -67,8 +67,7 @@ final class Auction
 
         tickSize = instrument.tickSize();
         anchorPrice = instrument.anchorPrice();
-        anchorTicks = NULL_VALUE == anchorPrice ? NULL_VALUE :
-            anchorPrice / tickSize + (anchorPrice % tickSize > tickSize / 2 ? 1 : 0);
+        anchorTicks = NULL_VALUE == anchorPrice ? NULL_VALUE : nearestTicks(anchorPrice);
         long askTicks = asks.bestTicks();
         long bidTicks = bids.bestTicks();
         long demandLots = bids.volumeLots(bids.level(bidTicks));
@@ -98,6 +97,11 @@ final class Auction
                 bidTicks = bids.higherTicks(bidTicks);
             }
         }
+    }
+
+    private long nearestTicks(final long price)
+    {
+        return price / tickSize + (price % tickSize > tickSize / 2 ? 1 : 0);
     }
 
     /** Keeps a price range if it beats the best so far. Ranges arrive in ascending order, so the lower wins a tie. */

@@ -216,11 +216,17 @@ public final class ExchangeStateMachine
     /** Like {@link #begin}, for administration that no API key may do after a restore. */
     boolean beginChange()
     {
-        if (begin() && state.recovery.isDistrusted(requester))
+        return begin() && passes(!state.recovery.isDistrusted(requester), RejectCode.EXCHANGE_CLOSED, NULL_VALUE);
+    }
+
+    /** Rejects the command unless the check holds. */
+    private boolean passes(final boolean holds, final RejectCode code, final long accountId)
+    {
+        if (!holds)
         {
-            reject(RejectCode.EXCHANGE_CLOSED, NULL_VALUE);
+            reject(code, accountId);
         }
-        return RejectCode.NONE == outcome.code();
+        return holds;
     }
 
     /** @param isOpenToKeys whether an API key may send this form of the command after a restore. */
@@ -364,8 +370,8 @@ public final class ExchangeStateMachine
     public CommandOutcome cancelConnectionOrders(final long accountId, final long connectionId)
     {
         final int accountIndex = state.ubs.accountIndex(accountId);
-        return !begin() ? outcome : UBSCore.NO_ACCOUNT == accountIndex ? reject(RejectCode.UNKNOWN_ACCOUNT, accountId) :
-            outcome.withAffectedOrders(disconnects.cancelConnection(accountIndex, connectionId));
+        return begin() && passes(UBSCore.NO_ACCOUNT != accountIndex, RejectCode.UNKNOWN_ACCOUNT, accountId) ?
+            outcome.withAffectedOrders(disconnects.cancelConnection(accountIndex, connectionId)) : outcome;
     }
 
     /** Returns whether a closed session leaves bound orders. If so, {@link #cancelSessionOrders} must follow. */
@@ -566,11 +572,8 @@ public final class ExchangeStateMachine
 
     private boolean beginEndOfRestore()
     {
-        if (beginChange() && !state.recovery.mayEndCorrections(requester))
-        {
-            reject(RejectCode.UNAUTHORISED, NULL_VALUE);
-        }
-        return RejectCode.NONE == outcome.code();
+        return beginChange() &&
+            passes(state.recovery.mayEndCorrections(requester), RejectCode.UNAUTHORISED, NULL_VALUE);
     }
 
     public ClosureReason closure()
@@ -598,8 +601,8 @@ public final class ExchangeStateMachine
     /** @param isKnown false when the command had an unknown enum code for {@code isFenced}. */
     public CommandOutcome setPayoutFence(final boolean isFenced, final boolean isKnown)
     {
-        return !beginChange() ? outcome :
-            isKnown ? site.setFence(isFenced, false) : reject(RejectCode.INVALID_ENUM_VALUE, NULL_VALUE);
+        return beginChange() && passes(isKnown, RejectCode.INVALID_ENUM_VALUE, NULL_VALUE) ?
+            site.setFence(isFenced, false) : outcome;
     }
 
     /** Confirms one inherited hold, or all of them for NULL_VALUE and an empty id. The outcome has their number. */
@@ -670,8 +673,11 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome decideApproval(final long approvalId, final boolean isApproved, final boolean isKnown)
     {
-        return !beginChange(!isApproved) ? outcome : !isKnown ? reject(RejectCode.INVALID_ENUM_VALUE, NULL_VALUE) :
-            isApproved ? approvals.approve(approvalId) : approvals.decline(approvalId);
+        if (!beginChange(!isApproved) || !passes(isKnown, RejectCode.INVALID_ENUM_VALUE, NULL_VALUE))
+        {
+            return outcome;
+        }
+        return isApproved ? approvals.approve(approvalId) : approvals.decline(approvalId);
     }
 
     /** Looks up an order and returns it in the outcome. Emits no event. */
@@ -690,10 +696,7 @@ public final class ExchangeStateMachine
         return begin() ? orders.query(accountId, firstOrderId, count) : outcome;
     }
 
-    /**
-     * Returns the state of a withdrawal whose hold was applied: WITHDRAWAL_HOLD while it is pending, then
-     * WITHDRAWAL_SETTLE or WITHDRAWAL_RELEASE.
-     */
+    /** Returns WITHDRAWAL_HOLD while an applied hold is pending, then WITHDRAWAL_SETTLE or WITHDRAWAL_RELEASE. */
     public BalanceReason withdrawalState(final long accountId, final RequestId transferId)
     {
         return money.withdrawalState(accountId, transferId);

@@ -190,7 +190,10 @@ final class FillPlanner
 
     private long wantedLots(final long lotPrice, final OrderDraft draft)
     {
-        return Quantities.NULL_VALUE == draft.quantityLots ?
-            (lotPrice < 0 ? 0 : (draft.quoteQuantity - quoteAmount) / lotPrice) : draft.quantityLots - lots;
+        if (Quantities.NULL_VALUE != draft.quantityLots)
+        {
+            return draft.quantityLots - lots;
+        }
+        return lotPrice < 0 ? 0 : (draft.quoteQuantity - quoteAmount) / lotPrice;
     }
 }

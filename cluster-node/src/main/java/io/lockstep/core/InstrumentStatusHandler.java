@@ -48,11 +48,7 @@ final class InstrumentStatusHandler
         {
             return outcome.duplicate();
         }
-        final RejectCode code = null == status ? RejectCode.INVALID_ENUM_VALUE :
-            null == instrument ? RejectCode.UNKNOWN_INSTRUMENT :
-            InstrumentStatus.DELISTED == instrument.status() && !Feature.RESUMABLE_MARKETS.isOn(state.featureLevel) ?
-            RejectCode.INVALID_COMBINATION :
-            state.isClosed() && findAuction(instrument, status) ? RejectCode.EXCHANGE_CLOSED : RejectCode.NONE;
+        final RejectCode code = checkStatus(instrument, status);
         if (RejectCode.NONE != code)
         {
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, instrumentId, 0, NO_REQUEST_ID);
@@ -60,6 +56,23 @@ final class InstrumentStatusHandler
         }
         change(instrument, status);
         return outcome;
+    }
+
+    private RejectCode checkStatus(final Instrument instrument, final InstrumentStatus status)
+    {
+        if (null == status)
+        {
+            return RejectCode.INVALID_ENUM_VALUE;
+        }
+        if (null == instrument)
+        {
+            return RejectCode.UNKNOWN_INSTRUMENT;
+        }
+        if (InstrumentStatus.DELISTED == instrument.status() && !Feature.RESUMABLE_MARKETS.isOn(state.featureLevel))
+        {
+            return RejectCode.INVALID_COMBINATION;
+        }
+        return state.isClosed() && findAuction(instrument, status) ? RejectCode.EXCHANGE_CLOSED : RejectCode.NONE;
     }
 
     /** Finds the auction that a change of status runs. Returns whether it trades. */

@@ -91,8 +91,11 @@ final class MatchingEngine
 
     private static CloseReason remainderReason(final Order taker, final BookSide opposite)
     {
-        return taker.hasLimit() ? CloseReason.IOC_REMAINDER :
-            opposite.isEmpty() ? CloseReason.NO_LIQUIDITY : CloseReason.PRICE_BAND;
+        if (taker.hasLimit())
+        {
+            return CloseReason.IOC_REMAINDER;
+        }
+        return opposite.isEmpty() ? CloseReason.NO_LIQUIDITY : CloseReason.PRICE_BAND;
     }
 
     /** Matches against the opposite side. Returns the reason why the order must close, or NONE. */

@@ -233,8 +233,11 @@ final class MoneyCommandHandler
         final long floorNs =
             BalanceReason.ADJUSTMENT == reason ? state.site.requestFloorNs : state.site.payoutFloorNs();
         final boolean isBeforeRestore = command.hasKeyBeforeRestore || command.requestTimeNs < floorNs;
-        return transfers.isDeclined(command.accountId, command.transferId) ? RejectCode.APPROVAL_DECLINED :
-            isBeforeRestore && BalanceReason.DEPOSIT != reason ? RejectCode.STALE_REQUEST : RejectCode.NONE;
+        if (transfers.isDeclined(command.accountId, command.transferId))
+        {
+            return RejectCode.APPROVAL_DECLINED;
+        }
+        return isBeforeRestore && BalanceReason.DEPOSIT != reason ? RejectCode.STALE_REQUEST : RejectCode.NONE;
     }
 
     /** Checks for an earlier use of the transfer id: a resend is a duplicate, and a different command is rejected. */
@@ -295,9 +298,12 @@ final class MoneyCommandHandler
     BalanceReason withdrawalState(final long accountId, final RequestId transferId)
     {
         final int index = transfers.findCompletion(accountId, transferId);
-        return TransferLog.NONE == index ? BalanceReason.WITHDRAWAL_HOLD :
-            TransferLog.SETTLED == transfers.kind(index) ? BalanceReason.WITHDRAWAL_SETTLE :
-            BalanceReason.WITHDRAWAL_RELEASE;
+        if (TransferLog.NONE == index)
+        {
+            return BalanceReason.WITHDRAWAL_HOLD;
+        }
+        return TransferLog.SETTLED == transfers.kind(index) ?
+            BalanceReason.WITHDRAWAL_SETTLE : BalanceReason.WITHDRAWAL_RELEASE;
     }
 
     /** Applies the second phase of a withdrawal. */

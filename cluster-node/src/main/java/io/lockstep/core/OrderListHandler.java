@@ -421,10 +421,7 @@ final class OrderListHandler
     {
         final boolean isById = NULL_VALUE != command.listId;
         final int accountIndex = ubs.accountIndex(command.accountId);
-        RejectCode code = !isById && !command.clientListId.isValid() ? RejectCode.INVALID_REQUEST_ID :
-            UBSCore.NO_ACCOUNT == accountIndex ? RejectCode.UNKNOWN_ACCOUNT :
-            null == state.referenceData.instrument(command.instrumentId) ? RejectCode.UNKNOWN_INSTRUMENT :
-            RejectCode.NONE;
+        RejectCode code = checkReference(command, accountIndex);
         if (RejectCode.NONE != code)
         {
             return reject(code, command);
@@ -444,6 +441,20 @@ final class OrderListHandler
         code = isById ? whyNotOpen(command) : RejectCode.UNKNOWN_ORDER;
         return RejectCode.ORDER_ALREADY_CLOSED == code && OrderStatus.CANCELED == outcome.orderState().status() ?
             outcome.duplicate() : reject(code, command);
+    }
+
+    private RejectCode checkReference(final ListReference command, final int accountIndex)
+    {
+        if (NULL_VALUE == command.listId && !command.clientListId.isValid())
+        {
+            return RejectCode.INVALID_REQUEST_ID;
+        }
+        if (UBSCore.NO_ACCOUNT == accountIndex)
+        {
+            return RejectCode.UNKNOWN_ACCOUNT;
+        }
+        return null == state.referenceData.instrument(command.instrumentId) ?
+            RejectCode.UNKNOWN_INSTRUMENT : RejectCode.NONE;
     }
 
     private int firstOpen(final int list)

@@ -57,8 +57,11 @@ final class OrderRateLimiter
     /** Returns the reject code if this many more orders would exceed a limit, else NONE. */
     RejectCode check(final Account account, final long nowNs, final int orders)
     {
-        return isExceeded(account, TEN_SECONDS, nowNs, orders) ? RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS :
-            isExceeded(account, DAY, nowNs, orders) ? RejectCode.TOO_MANY_ORDERS_IN_A_DAY : RejectCode.NONE;
+        if (isExceeded(account, TEN_SECONDS, nowNs, orders))
+        {
+            return RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS;
+        }
+        return isExceeded(account, DAY, nowNs, orders) ? RejectCode.TOO_MANY_ORDERS_IN_A_DAY : RejectCode.NONE;
     }
 
     private boolean isExceeded(final Account account, final int span, final long nowNs, final int orders)

@@ -113,8 +113,11 @@ final class OrderRules
         final long totalLots = draft.quantityLots + instrument.lots(command.creditedQuantity());
         final long total = Quantities.multiply(draft.priceTicks, totalLots, instrument.quotePerTickLot());
         draft.holdAmount = holdAmount(draft, notional(draft));
-        return total >= 0 && total < instrument.definition().minNotional() ? RejectCode.BELOW_MIN_NOTIONAL :
-            draft.holdAmount < 0 ? RejectCode.AMOUNT_OVERFLOW : RejectCode.NONE;
+        if (total >= 0 && total < instrument.definition().minNotional())
+        {
+            return RejectCode.BELOW_MIN_NOTIONAL;
+        }
+        return draft.holdAmount < 0 ? RejectCode.AMOUNT_OVERFLOW : RejectCode.NONE;
     }
 
     /** Checks the price, quantity and notional value of a quote. Sets the draft's prices, quantities and hold. */
@@ -227,8 +230,11 @@ final class OrderRules
     {
         draft.priceTicks = state.books.pegTicks(draft.instrument.instrumentId(), draft.side, type, offset);
         draft.limitTicks = draft.priceTicks;
-        return BookSide.NONE == draft.priceTicks ? RejectCode.NO_LIQUIDITY :
-            draft.instrument.isInBand(draft.priceTicks) ? RejectCode.NONE : RejectCode.PRICE_OUTSIDE_BAND;
+        if (BookSide.NONE == draft.priceTicks)
+        {
+            return RejectCode.NO_LIQUIDITY;
+        }
+        return draft.instrument.isInBand(draft.priceTicks) ? RejectCode.NONE : RejectCode.PRICE_OUTSIDE_BAND;
     }
 
     /** Returns the worst price within the price band, which serves as the limit of a market order. */

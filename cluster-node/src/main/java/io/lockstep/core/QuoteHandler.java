@@ -160,9 +160,7 @@ final class QuoteHandler
     {
         for (int i = 0; i < command.levelCount; i++)
         {
-            RejectCode code = null == command.levels[i].side ? RejectCode.INVALID_ENUM_VALUE :
-                Order.NONE == quotes.orderAt(i) ? draft(command, i) : RejectCode.NONE;
-            code = RejectCode.NONE == code ? checkAgainstEarlier(command, i) : code;
+            final RejectCode code = checkLevel(command, i);
             if (RejectCode.NONE != code)
             {
                 outcome.withAffectedOrders(i + 1);
@@ -170,6 +168,16 @@ final class QuoteHandler
             }
         }
         return RejectCode.NONE;
+    }
+
+    private RejectCode checkLevel(final ReplaceQuotes command, final int index)
+    {
+        if (null == command.levels[index].side)
+        {
+            return RejectCode.INVALID_ENUM_VALUE;
+        }
+        final RejectCode code = Order.NONE == quotes.orderAt(index) ? draft(command, index) : RejectCode.NONE;
+        return RejectCode.NONE == code ? checkAgainstEarlier(command, index) : code;
     }
 
     private static RejectCode checkAgainstEarlier(final ReplaceQuotes command, final int index)

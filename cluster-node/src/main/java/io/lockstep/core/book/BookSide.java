@@ -93,8 +93,11 @@ public final class BookSide
         final long key = priceTicks ^ flip;
         final PricePage page = find(pageKey(key));
         final int later = page.inUse & -2 << slot(key);
-        return 0 != later ? ticks(page, Integer.numberOfTrailingZeros(later)) :
-            null == page.higher ? NONE : ticks(page.higher, Integer.numberOfTrailingZeros(page.higher.inUse));
+        if (0 != later)
+        {
+            return ticks(page, Integer.numberOfTrailingZeros(later));
+        }
+        return null == page.higher ? NONE : ticks(page.higher, Integer.numberOfTrailingZeros(page.higher.inUse));
     }
 
     /** Returns the price that is this many levels behind the best, or {@link #NONE}. */
@@ -113,8 +116,11 @@ public final class BookSide
         final long key = priceTicks ^ flip;
         final PricePage page = find(pageKey(key));
         final int earlier = page.inUse & (1 << slot(key)) - 1;
-        return 0 != earlier ? ticks(page, lastSlot(earlier)) :
-            null == page.lower ? NONE : ticks(page.lower, lastSlot(page.lower.inUse));
+        if (0 != earlier)
+        {
+            return ticks(page, lastSlot(earlier));
+        }
+        return null == page.lower ? NONE : ticks(page.lower, lastSlot(page.lower.inUse));
     }
 
     private static int lastSlot(final int inUse)

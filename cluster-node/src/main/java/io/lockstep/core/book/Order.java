@@ -665,9 +665,7 @@ public final class Order extends OffHeapRecord
         requestTimeNs(requestTimeNs);
     }
 
-    /**
-     * Whether the order is in the open-order indexes, which it enters when it first rests or waits for its stop price.
-     */
+    /** Whether the order is in the open-order indexes, which it enters when it first rests or waits. */
     public boolean isListed()
     {
         return is(LISTED);
@@ -720,9 +718,11 @@ public final class Order extends OffHeapRecord
 
     public OrderStatus status()
     {
-        return isClosed() ? OrderStatus.of(getInt(PAY_HANDLE) & 0xFF) :
-            isWaiting() ? isPending() ? OrderStatus.PENDING_NEW : OrderStatus.PENDING_TRIGGER :
-            0 == cumLots() ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
+        if (isClosed())
+        {
+            return OrderStatus.of(getInt(PAY_HANDLE) & 0xFF);
+        }
+        return OrderStatus.ofOpen(isPending(), isWaiting(), 0 != cumLots());
     }
 
     /** Returns why the order closed; NONE while it is open or if it was completely filled. */

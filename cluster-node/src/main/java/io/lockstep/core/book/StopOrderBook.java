@@ -203,7 +203,11 @@ public final class StopOrderBook implements PriceListener
      */
     public int firstReached()
     {
-        return !due.isEmpty() ? due.first() : !reached.isEmpty() ? reached.first() : firstAtLastPrice();
+        if (!due.isEmpty())
+        {
+            return due.first();
+        }
+        return reached.isEmpty() ? firstAtLastPrice() : reached.first();
     }
 
     /** Returns the first stop that the last trade price has reached and that is not yet queued, or 0. */

@@ -64,8 +64,11 @@ final class TrailingStops
     private static long triggerPrice(final boolean isSell, final long bestPrice, final int distanceBps)
     {
         final long distance = distance(bestPrice, distanceBps);
-        return isSell ? bestPrice - distance :
-            distance > Long.MAX_VALUE - bestPrice ? Long.MAX_VALUE : bestPrice + distance;
+        if (isSell)
+        {
+            return bestPrice - distance;
+        }
+        return distance > Long.MAX_VALUE - bestPrice ? Long.MAX_VALUE : bestPrice + distance;
     }
 
     /** Released logs cap a trigger at 2^63 - 1 ticks. That is a price only if the tick is 1. */

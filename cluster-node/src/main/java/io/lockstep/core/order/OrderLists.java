@@ -116,7 +116,11 @@ public final class OrderLists
         final int list = listOf(orderId);
         final ContingencyType type = contingencyType(list);
         final long secondId = listId(list) + type.orderCount() - 1;
-        return !type.hasPair() || orderId < secondId - 1 ? 0 : orderId == secondId ? secondId - 1 : secondId;
+        if (!type.hasPair() || orderId < secondId - 1)
+        {
+            return 0;
+        }
+        return orderId == secondId ? secondId - 1 : secondId;
     }
 
     /** Returns the list with this id, or {@link #NONE}. */

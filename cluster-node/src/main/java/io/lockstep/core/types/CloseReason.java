@@ -63,7 +63,11 @@ public enum CloseReason
     /** Returns the reason for a report. Only an account that has asked for maker protection meets that reason. */
     public CloseReason reported()
     {
-        return FILL_LIMIT == this ? IOC_REMAINDER : REDUCED_TO_FILLED == this ? USER_REQUEST : this;
+        if (FILL_LIMIT == this)
+        {
+            return IOC_REMAINDER;
+        }
+        return REDUCED_TO_FILLED == this ? USER_REQUEST : this;
     }
 
     /** Whether the order's owner closed it, by a cancel, a mass cancel or a replace. */

@@ -88,7 +88,8 @@ public record Code16(long word0, long word1)
 
     private static int characterAt(final long word0, final long word1, final int index)
     {
-        return index >= MAX_LENGTH ? 0 : (int)((index < 8 ? word0 : word1) >>> ((index & 7) * 8)) & 0xFF;
+        final long word = index < 8 ? word0 : word1;
+        return index >= MAX_LENGTH ? 0 : (int)(word >>> ((index & 7) * 8)) & 0xFF;
     }
 
     private static boolean isAllowed(final int character)

@@ -39,6 +39,15 @@ public enum OrderStatus
         return code;
     }
 
+    public static OrderStatus ofOpen(final boolean isPending, final boolean isWaiting, final boolean hasTraded)
+    {
+        if (isWaiting)
+        {
+            return isPending ? PENDING_NEW : PENDING_TRIGGER;
+        }
+        return hasTraded ? PARTIALLY_FILLED : NEW;
+    }
+
     /** Returns the value for an SBE code, or null for an unknown code. */
     public static OrderStatus of(final int code)
     {

@@ -96,7 +96,11 @@ public enum RejectCode
     {
         final boolean isOfOrderLimits = TOO_MANY_AMENDMENTS == this ||
             (code >= TOO_MANY_ALGO_ORDERS.code && code <= TOO_MANY_ORDER_LISTS_ON_EXCHANGE.code);
-        return code > INVALID_REFERENCE_DATA.code ? 7 : isOfOrderLimits ? 6 : 0;
+        if (code > INVALID_REFERENCE_DATA.code)
+        {
+            return 7;
+        }
+        return isOfOrderLimits ? 6 : 0;
     }
 
     /** Returns the value for an SBE code, or null for an unknown code. */

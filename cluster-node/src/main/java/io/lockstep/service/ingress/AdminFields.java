@@ -78,8 +78,11 @@ final class AdminFields
     /** Maps the wire's null value to 0, the core's value for all instruments. A 0 on the wire becomes an unknown id. */
     static int instrumentIdOrAll(final int instrumentId)
     {
-        return SetFeesDecoder.instrumentIdNullValue() == instrumentId ? ALL_INSTRUMENTS :
-            ALL_INSTRUMENTS == instrumentId ? UNKNOWN_INSTRUMENT_ID : instrumentId;
+        if (SetFeesDecoder.instrumentIdNullValue() == instrumentId)
+        {
+            return ALL_INSTRUMENTS;
+        }
+        return ALL_INSTRUMENTS == instrumentId ? UNKNOWN_INSTRUMENT_ID : instrumentId;
     }
 
     static boolean isTrue(final int rawFlag)
