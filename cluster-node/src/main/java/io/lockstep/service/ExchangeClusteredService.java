@@ -400,13 +400,7 @@ public final class ExchangeClusteredService implements DeferringService
     {
         try
         {
-            command.session = null;
-            command.templateId = 0;
-            command.logPosition = cluster.logPosition();
-            events.beginCommand(core.nowNs());
-            reports.beginCommand(core.nowNs());
-            new AheadCanceller(core, sessions).run();
-            events.endCommand();
+            ingress.applyWithoutMessage(cluster.logPosition(), new AheadCanceller(core, sessions)::run);
         }
         catch (final Throwable ex)
         {

@@ -81,6 +81,19 @@ public final class ResultPublisher
         return fence;
     }
 
+    /** Marks the current command's last event, and publishes it. The command must emit no further one. */
+    public void endCommand()
+    {
+        eventPublisher.endCommand();
+    }
+
+    /** A reply follows its command's last event, on every node. Returns whether this node sends it. */
+    private boolean beginReply()
+    {
+        endCommand();
+        return egress.isSending();
+    }
+
     /** Answers an empty batch. */
     public void emptyBatch(final ConnectedSession session)
     {
@@ -99,7 +112,7 @@ public final class ResultPublisher
         final long clusterTimeNs)
     {
         eventPublisher.countReject(code);
-        if (egress.isSending())
+        if (beginReply())
         {
             encodeResult(code, accountId, clusterTimeNs, transferId);
             fence.onResult(buffer, payoutState);
@@ -110,7 +123,7 @@ public final class ResultPublisher
     public void reject(final RejectCode code, final long accountId, final long clusterTimeNs)
     {
         eventPublisher.countReject(code);
-        if (egress.isSending())
+        if (beginReply())
         {
             encodeResult(code, accountId, clusterTimeNs, NO_REQUEST_ID);
             sendResult();
@@ -126,7 +139,7 @@ public final class ResultPublisher
         final long clusterTimeNs)
     {
         final Verdict verdict = decide(outcome, orderId);
-        if (egress.isSending())
+        if (beginReply())
         {
             encodeVerdict(verdict, accountId, clusterTimeNs, requestId).orderId(verdict.value);
             sendResult();
@@ -144,7 +157,7 @@ public final class ResultPublisher
         eventPublisher.countReject(code);
         command.verdict.code = code;
         command.verdict.isDuplicate = isDuplicate;
-        if (egress.isSending())
+        if (beginReply())
         {
             encodeVerdict(command.verdict, accountId, clusterTimeNs, requestId);
             sendResult();
@@ -163,7 +176,7 @@ public final class ResultPublisher
         final long clusterTimeNs)
     {
         final Verdict verdict = decide(outcome, available);
-        if (egress.isSending())
+        if (beginReply())
         {
             encodeVerdict(verdict, accountId, clusterTimeNs, transferId)
                 .available(available).held(held).orderStatus(withdrawalStatus);
@@ -214,7 +227,7 @@ public final class ResultPublisher
     /** Replies to a duplicate with the original command's result. */
     public void firstResult(final Verdict first, final boolean isMoney, final long accountId, final RequestId requestId)
     {
-        if (egress.isSending())
+        if (beginReply())
         {
             encodeVerdict(first, accountId, first.clusterTimeNs, requestId)
                 .eventSeq(first.eventSeq)
@@ -273,7 +286,7 @@ public final class ResultPublisher
     public void orderStatus(
         final OrderState order, final boolean isDuplicate, final boolean isLast, final ExchangeStateMachine core)
     {
-        if (!egress.isSending())
+        if (!beginReply())
         {
             return;
         }
@@ -332,7 +345,7 @@ public final class ResultPublisher
     public void quotes(
         final ReplaceQuotes quotes, final CommandOutcome outcome, final boolean isDuplicate, final long clusterTimeNs)
     {
-        if (!egress.isSending())
+        if (!beginReply())
         {
             return;
         }
@@ -359,7 +372,7 @@ public final class ResultPublisher
 
     public void balances(final Account account, final UBSCore ubs)
     {
-        if (!egress.isSending())
+        if (!beginReply())
         {
             return;
         }
@@ -405,7 +418,7 @@ public final class ResultPublisher
 
     public void stateHash(final long stateHash)
     {
-        if (egress.isSending())
+        if (beginReply())
         {
             stateHashReport.wrapAndApplyHeader(buffer, 0, messageHeader)
                 .correlationId(command.correlationId)

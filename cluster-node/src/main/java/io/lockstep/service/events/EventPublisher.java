@@ -63,6 +63,7 @@ public final class EventPublisher implements EventStreamState
     /** Where the open event has its field chainHash, if fields follow that; otherwise 0. */
     private int innerHashOffset;
     private boolean isOpen;
+    private boolean hasEnded;
     private boolean isClaimed;
     private boolean isReplaying;
 
@@ -130,6 +131,7 @@ public final class EventPublisher implements EventStreamState
         Invariants.require(!isOpen, "the last command was ended");
         this.clusterTimeNs = clusterTimeNs;
         indexInCommand = 0;
+        hasEnded = false;
         isReplaying = eventPosition < recordedPosition;
     }
 
@@ -153,6 +155,7 @@ public final class EventPublisher implements EventStreamState
 
     public void endCommand()
     {
+        hasEnded = true;
         if (isOpen)
         {
             finish(true);
@@ -224,6 +227,7 @@ public final class EventPublisher implements EventStreamState
      */
     public long open(final int templateId, final int blockLength)
     {
+        assert !hasEnded : "no event follows the reply of its command";
         if (isOpen)
         {
             finish(false);

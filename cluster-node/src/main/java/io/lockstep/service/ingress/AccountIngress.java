@@ -21,7 +21,6 @@ import io.lockstep.sbe.client.WithdrawDecoder;
 import io.lockstep.sbe.common.OrderStatus;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
-import io.lockstep.service.events.EventPublisher;
 import io.lockstep.service.session.CommandContext;
 
 /**
@@ -34,21 +33,18 @@ final class AccountIngress
     private final AccountUpdate accountUpdate = new AccountUpdate();
     private final CommandContext command;
     private final ExchangeStateMachine core;
-    private final EventPublisher events;
     private final ResultPublisher replies;
     private final Deduplicator deduplicator;
 
     AccountIngress(
         final CommandContext command,
         final ExchangeStateMachine core,
-        final EventPublisher events,
         final ResultPublisher replies,
         final Deduplicator deduplicator)
     {
         this.command = command;
         this.deduplicator = deduplicator;
         this.core = core;
-        this.events = events;
         this.replies = replies;
     }
 
@@ -67,7 +63,6 @@ final class AccountIngress
     {
         final long available = RejectCode.INSUFFICIENT_BALANCE == outcome.code() ?
             core.balances().available(balanceOfMoney()) : outcome.available();
-        events.endCommand();
         replies.moneyResult(
             outcome, money.accountId, money.transferId, available, outcome.held(), OrderStatus.NULL_VAL,
             deduplicator.awaitsCorrections(outcome.code()) ? PayoutState.UNCONFIRMED : payoutState, core.nowNs());
@@ -91,7 +86,6 @@ final class AccountIngress
             default -> OrderStatus.NEW;
         };
         final int balance = balanceOfMoney();
-        events.endCommand();
         replies.moneyResult(
             outcome, money.accountId, money.transferId, core.balances().available(balance),
             core.balances().held(balance), status,
@@ -166,7 +160,6 @@ final class AccountIngress
             message.buffer(), message.offset() + CompleteWithdrawalDecoder.transferIdEncodingOffset(),
             completion.transferId);
         final CommandOutcome outcome = core.completeWithdrawal(completion);
-        events.endCommand();
         replies.moneyResult(
             outcome, completion.accountId, completion.transferId, outcome.available(), outcome.held(),
             OrderStatus.NULL_VAL, PayoutState.NONE, core.nowNs());

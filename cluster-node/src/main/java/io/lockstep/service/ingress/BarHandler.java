@@ -9,7 +9,6 @@ import io.lockstep.sbe.client.NewOrderDecoder;
 import io.lockstep.sbe.client.PayoutState;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
-import io.lockstep.service.events.EventPublisher;
 import io.lockstep.service.ingress.DeduplicationRule.Scope;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.Role;
@@ -23,20 +22,17 @@ final class BarHandler
     private final RequestId transferId = new RequestId();
     private final CommandContext command;
     private final ExchangeStateMachine core;
-    private final EventPublisher events;
     private final ResultPublisher replies;
     private final CommandBars bars;
 
     BarHandler(
         final CommandContext command,
         final ExchangeStateMachine core,
-        final EventPublisher events,
         final ResultPublisher replies,
         final CommandBars bars)
     {
         this.command = command;
         this.core = core;
-        this.events = events;
         this.replies = replies;
         this.bars = bars;
     }
@@ -98,7 +94,6 @@ final class BarHandler
         AsciiFields.get(decoder.buffer(), decoder.body() + decoder.kind().deduplication.requestIdOffset(), transferId);
         final boolean isKnown = core.knownIds().hasTransfer(decoder.accountId(), transferId);
         command.verdict.code = isKnown ? RejectCode.NONE : RejectCode.INVALID_COMBINATION;
-        events.endCommand();
         replies.rejectMoney(RejectCode.INVALID_COMBINATION, decoder.accountId(), transferId,
             isKnown ? PayoutState.UNCONFIRMED : PayoutState.NONE, core.nowNs());
     }
@@ -133,7 +128,6 @@ final class BarHandler
     private void answer(final RejectCode code, final long accountId)
     {
         command.verdict.code = code;
-        events.endCommand();
         replies.reject(code, accountId, core.nowNs());
     }
 }

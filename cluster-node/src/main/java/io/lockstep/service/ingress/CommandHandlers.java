@@ -73,7 +73,7 @@ final class CommandHandlers
         this.quotes = quotes;
         this.reportQueries = reports.newQueryRouter();
         this.referenceQueries = reports.newReferenceQueries(core);
-        this.accounts = new AccountIngress(command, core, events, replies, deduplicator);
+        this.accounts = new AccountIngress(command, core, replies, deduplicator);
         this.apiKeys = new ApiKeyIngress(core);
         this.settings = new SettingIngress(core, attribution);
     }
@@ -108,7 +108,6 @@ final class CommandHandlers
 
     void answer(final CommandOutcome outcome)
     {
-        events.endCommand();
         replies.result(outcome, decoder.accountId(), Quantities.NULL_VALUE, null, core.nowNs());
     }
 
@@ -121,14 +120,12 @@ final class CommandHandlers
         else
         {
             final long stateHash = core.takeStateHash();
-            events.endCommand();
             replies.stateHash(stateHash);
         }
     }
 
     void queryReports(final ReportQueryDecoder query)
     {
-        events.endCommand();
         final Account account = core.balances().account(query.accountId());
         final RejectCode code =
             reportQueries.route(query, null == account ? 0 : account.accountSeq(), events.eventSeq());

@@ -290,7 +290,6 @@ final class Deduplicator
 
     void answerCopy(final CommandDecoder decoder, final DirectBuffer buffer)
     {
-        events.endCommand();
         if (isEvicted)
         {
             // The envelope's template id signals to the client that the original's outcome is unknown.
@@ -330,7 +329,6 @@ final class Deduplicator
     void onRejectRequest()
     {
         command.verdict.code = idempotencyKey.rejectCode;
-        events.endCommand();
         replies.reject(idempotencyKey.rejectCode, Quantities.NULL_VALUE, core.nowNs());
     }
 

@@ -62,17 +62,17 @@ public final class IngressAdapter
         this.reports = reports;
         this.replies = replies;
         replies.fence(reports.newPayoutFence(core));
-        final QuoteIngress quotes = new QuoteIngress(core, events, replies, messages.options());
+        final QuoteIngress quotes = new QuoteIngress(core, replies, messages.options());
         this.deduplicator = new Deduplicator(command, core, events, replies, verdicts, messages.options(), quotes);
         this.prefetcher = new BatchPrefetcher(core, verdicts);
         this.proofCounters = verdicts.proofCounters;
         this.proofs = new ProofVerifier(verdicts.proofCounters);
         this.attribution = new AttributionHandler(command, events);
         this.bars = verdicts.bars;
-        this.limiter = new MessageLimiter(command, core, events, replies, deduplicator, verdicts.budgets);
+        this.limiter = new MessageLimiter(command, core, replies, deduplicator, verdicts.budgets);
         this.handlers = new CommandHandlers(command, decoder, core, events, replies, attribution, deduplicator,
-            new BarHandler(command, core, events, replies, bars), limiter,
-            new OrderIngress(decoder, messages, core, events, replies), quotes, reports);
+            new BarHandler(command, core, replies, bars), limiter,
+            new OrderIngress(decoder, messages, core, replies), quotes, reports);
     }
 
     /** Sets who learns of the messages that fail their proof. */
@@ -370,7 +370,7 @@ public final class IngressAdapter
 
     private void endCommand()
     {
-        events.endCommand();
+        replies.endCommand();
         reports.endCommand();
     }
 
@@ -416,6 +416,16 @@ public final class IngressAdapter
             endCommand();
             replies.flush();
         }
+    }
+
+    /** Applies a change that the service has decided on, at the core's present time. */
+    public void applyWithoutMessage(final long logPosition, final Runnable change)
+    {
+        beginWithoutMessage(logPosition);
+        events.beginCommand(core.nowNs());
+        reports.beginCommand(core.nowNs());
+        change.run();
+        endCommand();
     }
 
     private void beginWithoutMessage(final long logPosition)

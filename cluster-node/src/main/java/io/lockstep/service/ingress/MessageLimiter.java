@@ -11,7 +11,6 @@ import io.lockstep.sbe.MessageLimit;
 import io.lockstep.sbe.client.SetMessageLimitDecoder;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
-import io.lockstep.service.events.EventPublisher;
 import io.lockstep.service.ingress.DeduplicationRule.Scope;
 import io.lockstep.service.session.CommandContext;
 import io.lockstep.service.session.ConnectedSession;
@@ -35,7 +34,6 @@ final class MessageLimiter
     private final Name keyName = new Name();
     private final CommandContext command;
     private final ExchangeStateMachine core;
-    private final EventPublisher events;
     private final ResultPublisher replies;
     private final Deduplicator deduplicator;
     private final MessageBudgets budgets;
@@ -49,14 +47,12 @@ final class MessageLimiter
     MessageLimiter(
         final CommandContext command,
         final ExchangeStateMachine core,
-        final EventPublisher events,
         final ResultPublisher replies,
         final Deduplicator deduplicator,
         final MessageBudgets budgets)
     {
         this.command = command;
         this.core = core;
-        this.events = events;
         this.replies = replies;
         this.deduplicator = deduplicator;
         this.budgets = budgets;
@@ -203,7 +199,6 @@ final class MessageLimiter
 
     private void answer(final RejectCode code, final boolean isDuplicate, final long accountId)
     {
-        events.endCommand();
         replies.result(code, isDuplicate, accountId, requestId, core.nowNs());
     }
 }

@@ -21,7 +21,6 @@ import io.lockstep.sbe.client.MassCancelDecoder;
 import io.lockstep.sbe.client.OrderQueryDecoder;
 import io.lockstep.service.codec.AsciiFields;
 import io.lockstep.service.egress.ResultPublisher;
-import io.lockstep.service.events.EventPublisher;
 
 /** Passes the current order command to the core, and replies. Allocates nothing. */
 final class OrderIngress
@@ -35,20 +34,17 @@ final class OrderIngress
     private final CommandDecoder decoder;
     private final OrderCommandDecoder messages;
     private final ExchangeStateMachine core;
-    private final EventPublisher events;
     private final ResultPublisher replies;
 
     OrderIngress(
         final CommandDecoder decoder,
         final OrderCommandDecoder messages,
         final ExchangeStateMachine core,
-        final EventPublisher events,
         final ResultPublisher replies)
     {
         this.decoder = decoder;
         this.messages = messages;
         this.core = core;
-        this.events = events;
         this.replies = replies;
     }
 
@@ -157,7 +153,6 @@ final class OrderIngress
     private void answerOrder(
         final CommandOutcome outcome, final long accountId, final long orderId, final RequestId requestId)
     {
-        events.endCommand();
         if (RejectCode.NONE != outcome.code())
         {
             replies.result(outcome, accountId, orderId, requestId, core.nowNs());

@@ -8,7 +8,6 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.Side;
 import io.lockstep.sbe.client.ReplaceQuotesDecoder;
 import io.lockstep.service.egress.ResultPublisher;
-import io.lockstep.service.events.EventPublisher;
 import org.agrona.DirectBuffer;
 
 /** Decodes ReplaceQuotes, passes it to the core and replies. Allocates nothing. */
@@ -17,19 +16,16 @@ final class QuoteIngress
     private final ReplaceQuotesDecoder message = new ReplaceQuotesDecoder();
     private final ReplaceQuotes quotes = new ReplaceQuotes();
     private final ExchangeStateMachine core;
-    private final EventPublisher events;
     private final ResultPublisher replies;
     private final OptionsEnvelope options;
 
     QuoteIngress(
         final ExchangeStateMachine core,
-        final EventPublisher events,
         final ResultPublisher replies,
         final OptionsEnvelope options)
     {
         this.options = options;
         this.core = core;
-        this.events = events;
         this.replies = replies;
     }
 
@@ -37,7 +33,6 @@ final class QuoteIngress
     {
         decode(decoder, buffer);
         final CommandOutcome outcome = core.replaceQuotes(quotes);
-        events.endCommand();
         if (RejectCode.NONE == outcome.code())
         {
             replies.quotes(quotes, outcome, false, core.nowNs());
