@@ -55,6 +55,7 @@ final class MatchingEngine
      */
     void execute(final Order taker, final long limitTicks)
     {
+        assert OrderInvariants.isMatching(taker, ubs);
         final BookSide opposite = books.opposite(taker);
         final CloseReason stop = opposite.isReachedBy(limitTicks) ?
             match(taker, limitTicks, opposite) : CloseReason.NONE;
@@ -80,6 +81,7 @@ final class MatchingEngine
         }
         else if (taker.mayRest())
         {
+            assert !opposite.isReachedBy(taker.priceTicks()) : "an order rests only once it no longer crosses";
             rest(taker);
         }
         else
@@ -119,6 +121,7 @@ final class MatchingEngine
                 return CloseReason.FILL_LIMIT;
             }
             maker.at(opposite.firstOrder());
+            assert priceTicks == maker.priceTicks() && OrderInvariants.isResting(maker, ubs);
             if (maker.accountIndex() == owner && SelfTradePrevention.NONE != taker.selfTradePrevention())
             {
                 if (endsBySelfTrade(taker, Math.min(wantedLots, maker.shownLots())))
@@ -300,6 +303,7 @@ final class MatchingEngine
     /** Reduces an open order, which keeps its time priority. */
     void amend(final Order order, final long lots)
     {
+        assert lots > 0 && lots < order.leavesLots() : "an amendment leaves a part of the order";
         // The hold may be an estimate, or a part of a pair's hold, so it shrinks in proportion. Rounding must not
         // leave a limit order more than it can spend.
         final long shareAmount = order.heldAmount() / order.leavesLots() * lots;
@@ -307,6 +311,7 @@ final class MatchingEngine
             Math.max(shareAmount, order.heldAmount() - heldFor(order, order.leavesLots() - lots));
         books.reduce(order, lots, releasedAmount);
         releaseReduced(order, lots, releasedAmount, CloseReason.USER_REQUEST);
+        assert order.isWaiting() ? OrderInvariants.isOpen(order, ubs) : OrderInvariants.isResting(order, ubs);
     }
 
     private void releaseReduced(
@@ -331,6 +336,7 @@ final class MatchingEngine
      */
     void cross(final Order bid, final Order ask, final long lots, final long priceTicks)
     {
+        assert OrderInvariants.isResting(bid, ubs) && OrderInvariants.isResting(ask, ubs);
         final boolean isBidLater = bid.orderId() > ask.orderId();
         final Order later = isBidLater ? bid : ask;
         final Order earlier = isBidLater ? ask : bid;
@@ -362,6 +368,7 @@ final class MatchingEngine
     {
         books.add(order);
         list(order);
+        assert OrderInvariants.isResting(order, ubs);
     }
 
     /** Adds an untriggered stop order. A trailing stop without a stop price starts trailing at once. */
@@ -378,6 +385,7 @@ final class MatchingEngine
             waiting.add(order);
         }
         list(order);
+        assert OrderInvariants.isUntriggered(order, ubs);
         if (0 != order.trailingBps())
         {
             events.onOrderFollowing(
@@ -403,6 +411,7 @@ final class MatchingEngine
     /** Removes an order from the order book or the stop order book, without closing it. */
     void takeOut(final Order order)
     {
+        assert order.isListed() && OrderInvariants.isOpen(order, ubs);
         if (order.isWaiting())
         {
             books.waiting(order.instrumentId()).remove(order);
@@ -462,6 +471,7 @@ final class MatchingEngine
     /** Records an order as closed. Its record stays valid until the caller discards it. */
     void remember(final Order order, final OrderStatus status, final CloseReason reason)
     {
+        assert OrderInvariants.mayClose(order, status, reason);
         if (order.isGoodTillDate())
         {
             books.expiry().remove(order);

@@ -8,7 +8,7 @@ import java.util.Arrays;
 
 /**
  * Two-phase withdrawals whose amount is held until they are settled or released. They never expire. A linked list
- * orders them from oldest to newest.
+ * orders them from oldest to newest. A hold is pending or unconfirmed, and it ends once.
  */
 final class PendingWithdrawals
 {
@@ -72,6 +72,8 @@ final class PendingWithdrawals
     void add(final long accountId, final RequestId transferId, final int assetId, final long amount)
     {
         Invariants.require(hasRoom(), "room for a pending withdrawal was checked");
+        Invariants.require(amount > 0, "a hold has an amount");
+        Invariants.require(NONE == find(accountId, transferId), "a transfer id has at most one hold");
         final int record = take();
         final long[] page = pages[record >>> PAGE_BITS];
         final int at = (record & PAGE_MASK) * LONGS_PER_RECORD;
@@ -126,7 +128,9 @@ final class PendingWithdrawals
 
     void remove(final int record)
     {
+        Invariants.require(size > 0 && amount(record) > 0, "a hold ends once");
         mark(record, false);
+        pages[record >>> PAGE_BITS][(record & PAGE_MASK) * LONGS_PER_RECORD + AMOUNT] = 0;
         copyId(record, scratchId);
         byTransferId.remove(scratchId.hash(accountId(record)), record + 1);
         final int older = older(record);
@@ -148,6 +152,7 @@ final class PendingWithdrawals
             setOlder(newer, older);
         }
         size--;
+        Invariants.require(unconfirmedCount <= size, "only a pending hold is unconfirmed");
         setNewer(record, freeRecord);
         freeRecord = record;
     }

@@ -7,8 +7,7 @@ import io.lockstep.feature.Feature;
 /**
  * Decides who may do what between a restore and its opening. It has no state of its own, and changes none.
  * <p>
- * The phases follow from the closure and the {@link SiteState}, which obey two invariants: API keys are locked only
- * while there is a token, and there is a token only while the exchange is closed.
+ * The phases follow from the closure and the {@link SiteState}, which has no other legal combinations.
  */
 public final class RecoveryPolicy
 {

@@ -3,6 +3,7 @@ package io.lockstep.core;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.types.Invariants;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.Account;
@@ -16,12 +17,14 @@ final class Settlement
     private final ExchangeState state;
     private final UBSCore ubs;
     private final FeeTable fees;
+    private final FillInvariants invariants;
     private final Trade trade = new Trade();
 
     Settlement(final ExchangeState state)
     {
         this.state = state;
         ubs = state.ubs;
+        invariants = new FillInvariants(ubs);
         fees = state.referenceData.fees();
     }
 
@@ -39,6 +42,7 @@ final class Settlement
         final boolean isTakerBuyer = Side.BUY == taker.side();
         final Order buyer = isTakerBuyer ? taker : maker;
         final Order seller = isTakerBuyer ? maker : taker;
+        assert invariants.maySettle(buyer, seller, lots, priceTicks);
         final long lotAmount = lots * instrument.quotePerTickLot();
         final long quoteAmount = priceTicks * lotAmount;
         final long baseAmount = lots * instrument.basePerLot();
@@ -75,6 +79,9 @@ final class Settlement
         seller.onFill(lots, quoteAmount, baseAmount);
         trade.buyerAccountSeq = buyerAccount.nextAccountSeq();
         trade.sellerAccountSeq = sellerAccount.nextAccountSeq();
+        // A balance's hold is shared by its orders, so UBSCore cannot see that one order has overspent.
+        Invariants.require((buyer.heldAmount() | seller.heldAmount()) >= 0, "a fill spends at most its orders' holds");
+        assert invariants.isSettled(trade);
         return trade;
     }
 

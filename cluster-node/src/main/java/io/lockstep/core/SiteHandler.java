@@ -50,6 +50,7 @@ final class SiteHandler
         site.correctorSessionId = NULL_VALUE;
         site.areKeysLocked = true;
         state.withdrawals.markAll(true);
+        site.requireLegal(state.isClosed());
         emit(SiteChange.EPOCH_BEGUN, NULL_VALUE, NO_REQUEST_ID);
         return outcome;
     }
@@ -61,6 +62,7 @@ final class SiteHandler
             return reject(RejectCode.INVALID_REFERENCE_DATA);
         }
         site.correctorSessionId = requester.sessionId;
+        site.requireLegal(state.isClosed());
         return outcome;
     }
 
@@ -93,6 +95,7 @@ final class SiteHandler
             site.tokenDigest = 0;
             site.correctorSessionId = NULL_VALUE;
         }
+        site.requireLegal(state.isClosed());
     }
 
     CommandOutcome setFence(final boolean isFenced, final boolean isApproved)

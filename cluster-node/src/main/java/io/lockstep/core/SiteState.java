@@ -2,9 +2,13 @@ package io.lockstep.core;
 
 import io.lockstep.core.types.ExchangeLimits;
 
+import static io.lockstep.core.types.Invariants.require;
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/** What keeps this site from repeating the payments of another, or of a lost history. Only the core may change it. */
+/**
+ * What keeps this site from repeating the payments of another, or of a lost history. Only the core may change it.
+ * {@link #requireLegal} lists the legal combinations of its fields, and {@link RecoveryPolicy.Phase} names them.
+ */
 public final class SiteState
 {
     /** 0, or the cluster time of the last restore or promotion in milliseconds. It only rises. */
@@ -29,6 +33,16 @@ public final class SiteState
     public long payoutFloorNs()
     {
         return 0 == epoch ? NULL_VALUE : requestFloorNs + ExchangeLimits.MAX_REQUEST_TIME_AHEAD_NS;
+    }
+
+    void requireLegal(final boolean isClosed)
+    {
+        require(!areKeysLocked || 0 != tokenDigest, "API keys are locked only while there is a token");
+        require(NULL_VALUE == correctorSessionId || 0 != tokenDigest, "only a token has a corrector");
+        require(0 == tokenDigest || isClosed, "there is a token only while the exchange is closed");
+        require(0 == tokenDigest || epoch > 0, "a token belongs to an epoch");
+        require((0 == epoch) == (NULL_VALUE == requestFloorNs), "only an epoch has a request floor");
+        require((0 == epoch) == (NULL_VALUE == inheritedUntilNs), "only an epoch inherits withdrawals");
     }
 
     void set(final SiteState other)

@@ -1,7 +1,8 @@
 package io.lockstep.core.types;
 
 /**
- * Assertions that stay on in production.
+ * Assertions that stay on in production. A check that costs more than a few instructions for each order goes into an
+ * {@code assert} statement instead, which only the tests and the simulation enable.
  */
 public final class Invariants
 {

@@ -50,6 +50,7 @@ public final class PatchedBuild extends URLClassLoader
     private PatchedBuild(final Path classes)
     {
         super(new URL[]{url(classes)}, PatchedBuild.class.getClassLoader());
+        setDefaultAssertionStatus(true);
     }
 
     /**
