@@ -25,9 +25,8 @@ public final class ScenarioSuite
      */
     public static String firstFailure() throws ReflectiveOperationException
     {
-        final File folder = Path.of(
-            ScenarioSuite.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
-            PACKAGE.replace('.', '/')).toFile();
+        final File folder = Path.of(ScenarioSuite.class.getResource("ScenarioSuite.class").getPath())
+            .getParent().resolveSibling("scenario").toFile();
         final String[] files = folder.list((parent, name) -> name.endsWith("ScenarioTest.class"));
         Arrays.sort(files);
         for (final String file : files)
