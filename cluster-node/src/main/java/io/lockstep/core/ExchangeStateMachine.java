@@ -110,7 +110,7 @@ public final class ExchangeStateMachine
         state.retention.advance(state.nowNs, nowNs, timestampNs, state.featureLevel);
         state.nowNs = nowNs;
         state.transfers.expire(retentionTimeNs());
-        state.orders.tradedIds().advanceTime(nowNs);
+        state.orders.advanceTime(nowNs, timestampNs);
         bulkCancels.expireDue();
         bulkCancels.endCountdowns();
     }

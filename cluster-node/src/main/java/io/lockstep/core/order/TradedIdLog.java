@@ -104,6 +104,19 @@ public final class TradedIdLog
         secondStartNs = newSecond * NS_PER_S;
     }
 
+    /** Removes the oldest keys until one more fits. None expires while cluster time stands still. */
+    public void makeRoom()
+    {
+        listLatest();
+        for (long old = second - RETENTION_S; isFull(); old++)
+        {
+            final int excess = size() - ExchangeLimits.MAX_TRADED_IDS + 1;
+            final int count = Math.min(excess, countsBySecond[(int)old & SECOND_MASK]);
+            countsBySecond[(int)old & SECOND_MASK] -= count;
+            removeOldest(count);
+        }
+    }
+
     private void removeOldest(final int count)
     {
         final int pagesLeft = ((head & PAGE_KEYS - 1) + count) >>> PAGE_SHIFT;
@@ -162,7 +175,11 @@ public final class TradedIdLog
         {
             final int position = tail - unlistedCount + i;
             final long bucketOffset = (long)unlistedBuckets[i] * Integer.BYTES;
-            pages.putInt(linkOffset(position), buckets.getInt(bucketOffset));
+            final int latest = buckets.getInt(bucketOffset);
+            // A maker may reuse one id for every order. The new key outlives an equal one, so it takes its place.
+            final boolean isRepeated = Integer.compareUnsigned(latest - head, position - head) < 0 &&
+                pages.getLong(keyOffset(latest)) == pages.getLong(keyOffset(position));
+            pages.putInt(linkOffset(position), isRepeated ? pages.getInt(linkOffset(latest)) : latest);
             buckets.putInt(bucketOffset, position);
         }
         unlistedCount = 0;

@@ -76,6 +76,40 @@ class TradedIdLogTest
         assertEquals(0, log.size());
     }
 
+    @Test
+    void shouldMakeRoomWhileClusterTimeStandsStill()
+    {
+        log.advanceTime(SECOND_NS);
+        log.add(Hashing64.finish(-1));
+        log.advanceTime(2 * SECOND_NS);
+        for (int i = 1; i <= ExchangeLimits.MAX_TRADED_IDS; i++)
+        {
+            log.add(Hashing64.finish(i));
+        }
+
+        log.makeRoom();
+
+        assertEquals(ExchangeLimits.MAX_TRADED_IDS - 1, log.size());
+        assertFalse(log.contains(Hashing64.finish(-1), false) || log.contains(Hashing64.finish(1), false));
+        assertTrue(log.contains(Hashing64.finish(2), false));
+        log.advanceTime((RETENTION_S + 3) * SECOND_NS);
+        assertEquals(0, log.size());
+    }
+
+    /** Without one link for all its uses, this takes hours. */
+    @Test
+    void shouldLookUpAReusedIdInConstantTime()
+    {
+        final long idHash = Hashing64.finish(1);
+        log.advanceTime(SECOND_NS);
+        for (int i = 0; i < 2_000_000; i++)
+        {
+            assertFalse(log.contains(idHash, true));
+            log.add(TradedIdLog.key(idHash, true));
+        }
+        assertTrue(log.contains(idHash, false));
+    }
+
     private List<Entry> entries()
     {
         final List<Entry> entries = new ArrayList<>();
