@@ -544,7 +544,7 @@ final class OrderCommandHandler
         }
         if (isNewId)
         {
-            rename(command.newClientOrderId);
+            rename(command.newClientOrderId, command.requestTimeNs);
         }
         engine.amend(target, reducedLots);
         return outcome;
@@ -580,10 +580,15 @@ final class OrderCommandHandler
             RejectCode.AMEND_NOT_SMALLER : RejectCode.NONE;
     }
 
-    private void rename(final RequestId newId)
+    private void rename(final RequestId newId, final long requestTimeNs)
     {
         // The old id no longer finds the order, so a late resend of the original placement must be rejected as stale.
         target.owner().onOrderForgotten(target.requestTimeNs());
+        if (Feature.LATE_CHANGES.isOn(state.featureLevel) && !isAhead(requestTimeNs))
+        {
+            // An earlier request that names the new id has meant another order.
+            target.requestTimeNs(Math.max(target.requestTimeNs(), requestTimeNs));
+        }
         oldId.set(target.clientOrderId());
         state.orders.rename(target, newId);
         events.onOrderRenamed(target, oldId);

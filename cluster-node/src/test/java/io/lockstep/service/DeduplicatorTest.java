@@ -6,6 +6,7 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.feature.Feature;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.ReplyOptions;
+import io.lockstep.sbe.client.AmendAndRenameOrderEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -169,6 +170,23 @@ class DeduplicatorTest extends DeduplicatorFixture
         early.forEach((command) -> assertEquals("STALE_REQUEST", sendCopy(command)));
         assertEquals(IdempotentCommandEncoder.TEMPLATE_ID, result().refTemplateId(), "an unknown outcome");
         assertEquals("CANCELED #1", send(delayed), "as from a slow clock");
+    }
+
+    @Test
+    void shouldNotCancelARenamedOrderByACopyWhoseVerdictWasEvicted()
+    {
+        send(sell("b"));
+        send(sell("a"));
+        final byte[] early = cancel("a");
+        assertEquals("CANCELED #2", send(early));
+        new AmendAndRenameOrderEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++correlationId).accountId(SELLER).orderId(1).quantity(50).requestTimeNs(nowNs() + 1)
+            .instrumentId(1).origClientOrderId("").clientOrderId("a");
+        assertEquals("NEW #1", send(bytes(HEADER + AmendAndRenameOrderEncoder.BLOCK_LENGTH)));
+        closeOrders(BUYER, 2 * CAPACITY);
+        restart();
+
+        assertEquals("STALE_REQUEST", sendCopy(early));
     }
 
     @Test

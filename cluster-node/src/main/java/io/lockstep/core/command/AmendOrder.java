@@ -1,5 +1,6 @@
 package io.lockstep.core.command;
 
+import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 
 /** A command to reduce an order's quantity without losing time priority. Mutable and reused. */
@@ -12,4 +13,6 @@ public final class AmendOrder
     public final RequestId newClientOrderId = new RequestId();
     /** Whether the new id may belong to any closed order. Otherwise only a cancelled order's id can be reused. */
     public boolean isIdFreedByClose;
+    /** By the client's clock, or NULL_VALUE. */
+    public long requestTimeNs = Quantities.NULL_VALUE;
 }

@@ -152,6 +152,7 @@ final class OrderCommandDecoder
         AsciiFields.get(
             buffer, body + AmendOrderQuantityDecoder.origClientOrderIdEncodingOffset(), target.clientOrderId);
         amend.quantity = amendOrder.quantity();
+        amend.requestTimeNs = amendOrder.requestTimeNs();
         amend.newClientOrderId.clear();
         if (AmendAndRenameOrderDecoder.TEMPLATE_ID == header.templateId())
         {
