@@ -32,6 +32,9 @@ public interface FixSession
 
     Channel channel();
 
+    /** The time by which this session's messages are judged, in microseconds since the epoch. */
+    long nowUs();
+
     default FixWriter message(final String msgType)
     {
         return new FixWriter(profile(), msgType);

@@ -403,6 +403,12 @@ final class LoggedOnSession implements FixSession
     }
 
     @Override
+    public long nowUs()
+    {
+        return services.epochMicros().getAsLong() + services.gate().interceptor().clockOffsetUs(key());
+    }
+
+    @Override
     public Channel channel()
     {
         return channel;

@@ -124,18 +124,13 @@ final class SessionRules
     /** A session that never logs out resets both sequences with another Logon. Its orders and reports go on. */
     private void restartNumbers(final FixMessage logon)
     {
-        checkAccuracy(logon, nowUs());
+        checkAccuracy(logon, session.nowUs());
         seqNumsBeforeReset += expectedSeqNum;
         requestedSeqNum = 0;
         sender.restartNumbers();
         expect(2);
         session.send(session.newLogonAnswer(logon, expectedSeqNum));
         chargeQuietly();
-    }
-
-    private long nowUs()
-    {
-        return services.epochMicros().getAsLong() + services.gate().interceptor().clockOffsetUs(session.key());
     }
 
     /** Charges a message that cannot be rejected for its weight. Only a ban has an effect. */
@@ -239,7 +234,7 @@ final class SessionRules
         }
         final FixMessage message = MessageParser.parse(frame, dictionary);
         message.seqNumsBeforeReset(seqNumsBeforeReset);
-        final long nowUs = nowUs();
+        final long nowUs = session.nowUs();
         if (isPlain)
         {
             checkAccuracy(message, nowUs);

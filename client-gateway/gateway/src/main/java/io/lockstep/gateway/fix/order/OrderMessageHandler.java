@@ -27,6 +27,7 @@ import io.lockstep.sbe.order.ChainRole;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -70,7 +71,7 @@ final class OrderMessageHandler
     private final long connectionId;
     private final FixMessage message;
     private final boolean isPlain;
-    /** Whether it is a new order whose ClOrdID may be an earlier id of a chain. */
+    /** Whether it is a D or G whose ClOrdID may be an earlier id of a chain. */
     private final boolean mayNameChain;
     /** Null unless the message places an order whose fields are echoed. */
     private final byte[] memo;
@@ -78,6 +79,7 @@ final class OrderMessageHandler
     private String placedId;
     /** Each call needs an idempotency key of its own. Confined to the event loop. */
     private int callCount;
+    private volatile boolean isResent;
 
     /** What the handlers of one session share. */
     record Context(
@@ -102,7 +104,7 @@ final class OrderMessageHandler
         this.connectionId = context.connectionId();
         this.message = message;
         this.isPlain = FixProfile.PLAIN == session.profile();
-        this.mayNameChain = isPlain && "D".equals(message.type()) &&
+        this.mayNameChain = isPlain && placesPlainOrder() &&
             shared.replacedIds.contains(session.key().accountId(), message.required(CL_ORD_ID));
         this.memo = EchoCodec.isOn(session) && placesPlainOrder() ? EchoCodec.memoOf(message) : null;
     }
@@ -167,9 +169,8 @@ final class OrderMessageHandler
         {
             if (isPlain && RejectCode.DUPLICATE_CLIENT_ORDER_ID == error.reject())
             {
-                lookUp(new OrderIdentifier(OrderInfo.NONE, message.required(CL_ORD_ID)), error, (first) -> answer(
-                    null == first.order() ? rejects.order(message, error) :
-                    rejects.duplicate(message, error, first.order(), shared.port.referenceData())));
+                lookUp(new OrderIdentifier(OrderInfo.NONE, message.required(CL_ORD_ID)), error, (first) ->
+                    rejectDuplicate(error, first.order()));
             }
             else
             {
@@ -180,30 +181,47 @@ final class OrderMessageHandler
         {
             placedId = message.required(CL_ORD_ID);
             scheduler.onPlacing(placedId);
-            if (mayNameChain)
-            {
-                placeUnlessChainIsOpen(place);
-            }
-            else
-            {
-                place.run();
-            }
+            unlessChainIsOpen(place, this::rejectDuplicate);
         };
     }
 
-    private void placeUnlessChainIsOpen(final Runnable place)
+    /** @param first null if only the core still knows the id. */
+    private void rejectDuplicate(final ApiException error, final OrderInfo first)
     {
-        lookUp(new OrderIdentifier(OrderInfo.NONE, placedId), ApiErrors.busy("the read model is behind"), (found) ->
+        if (null != first)
         {
-            if (OrderChangePlanner.isOpen(found.order()))
+            answer(rejects.duplicate(message, error, first, shared.port.referenceData()));
+        }
+        else if (isResent)
+        {
+            // The first attempt may have traded, so the reply must not say that the order is rejected.
+            rejectMessage(error);
+        }
+        else
+        {
+            answer(rejects.order(message, error));
+        }
+    }
+
+    private void unlessChainIsOpen(final Runnable request, final BiConsumer<ApiException, OrderInfo> onDuplicate)
+    {
+        if (!mayNameChain)
+        {
+            request.run();
+            return;
+        }
+        final OrderIdentifier name = new OrderIdentifier(OrderInfo.NONE, message.required(CL_ORD_ID));
+        lookUp(name, ApiErrors.busy("the read model is behind"), (found) ->
+        {
+            if (OrderChangePlanner.isOpen(found.order()) && !name.clientOrderId().equals(found.order().clientOrderId()))
             {
-                final ApiException error = RejectCodeMapper.errorOf(RejectCode.DUPLICATE_CLIENT_ORDER_ID,
-                    RejectCodeMapper.Request.COMMAND, "the id belongs to the open order " + found.order().orderId());
-                answer(rejects.duplicate(message, error, found.order(), shared.port.referenceData()));
+                onDuplicate.accept(RejectCodeMapper.errorOf(RejectCode.DUPLICATE_CLIENT_ORDER_ID,
+                    RejectCodeMapper.Request.COMMAND, "the id belongs to the open order " + found.order().orderId()),
+                    found.order());
             }
             else
             {
-                queue.execute(place);
+                queue.execute(request);
             }
         });
     }
@@ -430,8 +448,8 @@ final class OrderMessageHandler
         OrderTranslator.newOrder(message, session.profile());
         message.required(ORDER_QTY);
         final OrderIdentifier name = oldOrder();
-        shared.replacedIds.add(session.key().accountId(), name.clientOrderId());
-        return () -> withLevel((isAtLevel8) -> change(name, isAtLevel8, true));
+        return () -> unlessChainIsOpen(
+            () -> withLevel((isAtLevel8) -> change(name, isAtLevel8, true)), (error, other) -> rejectChange(error));
     }
 
     private void withLevel(final Consumer<Boolean> consumer)
@@ -460,6 +478,7 @@ final class OrderMessageHandler
                 rejectChange(error, found);
                 return;
             }
+            shared.replacedIds.add(session.key().accountId(), old.clientOrderId());
             final boolean continuesChain = route.params().has(CancelReplaceResource.CONTINUES_CHAIN);
             final Consumer<CallResult> onSuccess = (result) ->
             {
@@ -662,6 +681,7 @@ final class OrderMessageHandler
      */
     void checkResent(final Runnable place, final boolean isNew)
     {
+        isResent = true;
         query(null, message.required(CL_ORD_ID), (order) ->
         {
             if (null != order)
@@ -675,7 +695,7 @@ final class OrderMessageHandler
             else
             {
                 shared.level.isAtLevel9(session.key().accountId())
-                    .thenAccept((isAtLevel9) -> queue.guard(() -> placeIf(isAtLevel9, place)));
+                    .thenAccept((isAtLevel9) -> queue.guard(() -> placeIf(isAtLevel9 && isGuardedByCore(), place)));
             }
         });
     }
@@ -683,8 +703,10 @@ final class OrderMessageHandler
     /** Whether the core, at feature level 9, still knows the order's id if an earlier attempt has traded. */
     private boolean isGuardedByCore()
     {
+        // Either clock may be behind, and the message may have waited.
+        final long nowUs = Math.max(message.sendingTimeUs(), session.nowUs());
         return message.isSet(POSS_RESEND) && !session.key().dialect().reusesIdOfClosedOrder() &&
-            message.has(TRANSACT_TIME) && message.sendingTimeUs() - message.timeUs(TRANSACT_TIME) <= MAX_RESEND_AGE_US;
+            message.has(TRANSACT_TIME) && nowUs - message.timeUs(TRANSACT_TIME) <= MAX_RESEND_AGE_US;
     }
 
     private void placeIf(final boolean isSafe, final Runnable place)

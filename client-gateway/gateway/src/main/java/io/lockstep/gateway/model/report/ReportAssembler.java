@@ -16,8 +16,9 @@ import java.util.function.LongPredicate;
 /**
  * Turns the read model's order changes into {@link ChangeReport}s, in the order of their events.
  * <p>
- * Later events of a command complete two kinds of reports: those of an order by quote quantity, and the acceptance of a
- * stop. Such a report and all that follow it wait for the end of the command. Confined to the model's thread.
+ * Later events of a command complete two kinds of reports: those of an open order by quote quantity, and the
+ * acceptance of a stop. Such a report and all that follow it wait for the end of the command. Confined to the model's
+ * thread.
  */
 public final class ReportAssembler implements ModelListener
 {
@@ -98,9 +99,11 @@ public final class ReportAssembler implements ModelListener
 
     private void add(final ChangeReport report)
     {
-        if (held.isEmpty() && !isByQuote(report) && !isAcceptedStop(report))
+        final boolean isOpen = ((OrderView)report.order()).isOpen();
+        final boolean isFinal = !isOpen || !isByQuote(report) && !isAcceptedStop(report);
+        if (isFinal && held.isEmpty())
         {
-            sink.accept(report);
+            sink.accept(isByQuote(report) ? finish(report, report.order()) : report);
         }
         else
         {

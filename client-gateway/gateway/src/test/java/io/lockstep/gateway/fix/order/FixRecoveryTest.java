@@ -78,6 +78,19 @@ class FixRecoveryTest
         }
     }
 
+    @Test
+    void shouldRejectAChangeThatTakesAnEarlierIdOfAnotherChain() throws IOException
+    {
+        try (RawFixClient client = connect("CHAINS", 1).logOn(ALICE))
+        {
+            client.send("D", "11=cx", BID).next("8", "150=0");
+            client.send("D", "11=cp", BID).next("8", "150=0");
+            client.send("G", "11=cy|41=cx", BID.replace("38=100", "38=90")).next("8", "150=5");
+
+            client.send("G", "11=cx|41=cp", BID.replace("38=100", "38=80")).next("9", "41=cp", "39=0", "102=6");
+        }
+    }
+
     /** FIX 4.4, matrix D.2.c. */
     @Test
     void shouldNameTheAcceptedIdWhenAChangeFollowsARejectedOne() throws IOException
