@@ -23,6 +23,8 @@
     <subpackage name="instrument"><disallow class="io\.lockstep\.core\.([A-Z]|(command|ubs|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="ubs"><disallow class="io\.lockstep\.core\.([A-Z]|(command|instrument|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="book"><disallow class="io\.lockstep\.core\.([A-Z]|(command|order)\.).*" regex="true"/></subpackage>
+    <subpackage name="money"><disallow class="io\.lockstep\.core\.([A-Z]|(instrument|ubs|book|order|limit)\.).*" regex="true"/></subpackage>
+    <subpackage name="limit"><disallow class="io\.lockstep\.core\.([A-Z]|money\.).*" regex="true"/></subpackage>
     <subpackage name="order"><disallow class="io\.lockstep\.core\.([A-Z]|command\.).*" regex="true"/></subpackage>
   </subpackage>
   <subpackage name="aeronpatch">

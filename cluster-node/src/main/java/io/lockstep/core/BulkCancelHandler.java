@@ -6,6 +6,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.book.StopOrderBook;
 import io.lockstep.core.command.CancelAllAfter;
 import io.lockstep.core.command.MassCancel;
+import io.lockstep.core.limit.DeadMansSwitches;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderStatus;

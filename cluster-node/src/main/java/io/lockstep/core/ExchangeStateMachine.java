@@ -19,6 +19,8 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.InstrumentUpdate;
 import io.lockstep.core.instrument.ReferenceData;
+import io.lockstep.core.money.PendingWithdrawals;
+import io.lockstep.core.money.TransferLog;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.ApiKeyAction;
 import io.lockstep.core.types.ApiKeyState;

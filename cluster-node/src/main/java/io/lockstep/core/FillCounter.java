@@ -6,7 +6,7 @@ import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.types.SelfTradePrevention;
 
 /**
- * Decides whether an all-or-nothing order fits the {@link FillLimits}. It counts as {@link MatchingEngine} would, and
+ * Decides whether an all-or-nothing order fits the {@code FillLimits}. It counts as {@link MatchingEngine} would, and
  * stops at the limit.
  */
 final class FillCounter

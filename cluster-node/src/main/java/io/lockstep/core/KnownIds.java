@@ -1,6 +1,8 @@
 package io.lockstep.core;
 
 import io.lockstep.core.book.Order;
+import io.lockstep.core.money.PendingWithdrawals;
+import io.lockstep.core.money.TransferLog;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;

@@ -3,6 +3,8 @@ package io.lockstep.core;
 import io.lockstep.core.command.MoneyCommand;
 import io.lockstep.core.command.Requester;
 import io.lockstep.core.command.WithdrawalCompletion;
+import io.lockstep.core.money.PendingWithdrawals;
+import io.lockstep.core.money.TransferLog;
 import io.lockstep.core.types.AccountStatus;
 import io.lockstep.core.types.BalanceReason;
 import io.lockstep.core.types.ExchangeLimits;

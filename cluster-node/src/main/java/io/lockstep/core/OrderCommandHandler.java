@@ -8,6 +8,7 @@ import io.lockstep.core.command.OrderReference;
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.limit.OrderRateLimiter;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;

@@ -5,6 +5,7 @@ import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.ReplaceQuotes;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.limit.OrderCountLimiter;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.InstrumentStatus;

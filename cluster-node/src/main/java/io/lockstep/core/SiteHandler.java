@@ -1,6 +1,7 @@
 package io.lockstep.core;
 
 import io.lockstep.core.command.Requester;
+import io.lockstep.core.money.PendingWithdrawals;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;

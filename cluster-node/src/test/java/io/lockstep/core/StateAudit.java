@@ -5,6 +5,7 @@ import io.lockstep.core.book.ExpiryQueue;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.money.TransferLog;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;

@@ -55,7 +55,7 @@ final class Mutants
             "        withdrawals.remove(pending);\n", "");
         add("suspended account may transfer", "MoneyCommandHandler.java",
             ".status() && !isExempt", ".status() && BalanceReason.WITHDRAWAL == reason");
-        add("transfer forgotten a nanosecond early", "TransferLog.java",
+        add("transfer forgotten a nanosecond early", "money/TransferLog.java",
             "oldestTimeNs < nowNs - ExchangeLimits", "oldestTimeNs <= nowNs - ExchangeLimits");
         add("new hold forgets the old one", "ubs/UBSCore.java",
             "change(handle, oldAmount - newAmount, newAmount - oldAmount, after);",

@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.money;
 
 import io.lockstep.core.types.HashIndex;
 import io.lockstep.core.types.Invariants;
@@ -10,9 +10,9 @@ import java.util.Arrays;
  * Two-phase withdrawals whose amount is held until they are settled or released. They never expire. A linked list
  * orders them from oldest to newest. A hold is pending or unconfirmed, and it ends once.
  */
-final class PendingWithdrawals
+public final class PendingWithdrawals
 {
-    static final int NONE = -1;
+    public static final int NONE = -1;
 
     private static final int PAGE_BITS = 10;
     private static final int PAGE_SIZE = 1 << PAGE_BITS;
@@ -38,23 +38,23 @@ final class PendingWithdrawals
     private int size;
     private int unconfirmedCount;
 
-    PendingWithdrawals(final int maxSize)
+    public PendingWithdrawals(final int maxSize)
     {
         this.maxSize = maxSize;
     }
 
-    int size()
+    public int size()
     {
         return size;
     }
 
-    boolean hasRoom()
+    public boolean hasRoom()
     {
         return size < maxSize;
     }
 
     /** Returns the record of the account's withdrawal with this id, or NONE. */
-    int find(final long accountId, final RequestId transferId)
+    public int find(final long accountId, final RequestId transferId)
     {
         final long hash = transferId.hash(accountId);
         for (int slot = byTransferId.first(hash); HashIndex.MISSING != slot; slot = byTransferId.next(hash, slot))
@@ -69,7 +69,7 @@ final class PendingWithdrawals
         return NONE;
     }
 
-    void add(final long accountId, final RequestId transferId, final int assetId, final long amount)
+    public void add(final long accountId, final RequestId transferId, final int assetId, final long amount)
     {
         Invariants.require(hasRoom(), "room for a pending withdrawal was checked");
         Invariants.require(amount > 0, "a hold has an amount");
@@ -99,7 +99,7 @@ final class PendingWithdrawals
     }
 
     /** Marks a hold as waiting for confirmation, or as confirmed. */
-    void mark(final int record, final boolean isUnconfirmed)
+    public void mark(final int record, final boolean isUnconfirmed)
     {
         if (isUnconfirmed != isUnconfirmed(record))
         {
@@ -108,7 +108,7 @@ final class PendingWithdrawals
         }
     }
 
-    void markAll(final boolean areUnconfirmed)
+    public void markAll(final boolean areUnconfirmed)
     {
         for (int record = oldest; NONE != record; record = newer(record))
         {
@@ -116,17 +116,17 @@ final class PendingWithdrawals
         }
     }
 
-    boolean isUnconfirmed(final int record)
+    public boolean isUnconfirmed(final int record)
     {
         return 0 != (longAt(record, ID_WORD_4_AND_ASSET) & UNCONFIRMED);
     }
 
-    int unconfirmedCount()
+    public int unconfirmedCount()
     {
         return unconfirmedCount;
     }
 
-    void remove(final int record)
+    public void remove(final int record)
     {
         Invariants.require(size > 0 && amount(record) > 0, "a hold ends once");
         mark(record, false);
@@ -178,12 +178,12 @@ final class PendingWithdrawals
         return record;
     }
 
-    int oldest()
+    public int oldest()
     {
         return oldest;
     }
 
-    int newer(final int record)
+    public int newer(final int record)
     {
         return (int)longAt(record, OLDER_AND_NEWER);
     }
@@ -193,22 +193,22 @@ final class PendingWithdrawals
         return (int)(longAt(record, OLDER_AND_NEWER) >>> 32);
     }
 
-    long accountId(final int record)
+    public long accountId(final int record)
     {
         return longAt(record, ACCOUNT_ID);
     }
 
-    long amount(final int record)
+    public long amount(final int record)
     {
         return longAt(record, AMOUNT);
     }
 
-    int assetId(final int record)
+    public int assetId(final int record)
     {
         return (int)longAt(record, ID_WORD_4_AND_ASSET) & ~UNCONFIRMED;
     }
 
-    void copyId(final int record, final RequestId to)
+    public void copyId(final int record, final RequestId to)
     {
         to.set(longAt(record, ID_WORD_0), longAt(record, ID_WORD_0 + 1), longAt(record, ID_WORD_0 + 2),
             longAt(record, ID_WORD_0 + 3), (int)(longAt(record, ID_WORD_4_AND_ASSET) >>> 32));

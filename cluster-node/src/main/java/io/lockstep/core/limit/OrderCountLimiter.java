@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.limit;
 
 import io.lockstep.core.book.BookAllocator;
 import io.lockstep.core.book.Order;
@@ -19,10 +19,10 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
  * Enforces the {@link OrderLimits}. It keeps no counts: the orders of an account are counted when it places a stop, an
  * iceberg or a list, and only if it has enough open orders to reach a limit.
  */
-final class OrderCountLimiter
+public final class OrderCountLimiter
 {
     /** The instrument id of the limits over all instruments. */
-    static final int EXCHANGE_WIDE = 0;
+    public static final int EXCHANGE_WIDE = 0;
 
     private final OrderLimits[] limits = new OrderLimits[ExchangeLimits.MAX_INSTRUMENTS + 1];
     private final Counts added = new Counts();
@@ -54,44 +54,44 @@ final class OrderCountLimiter
         }
     }
 
-    OrderCountLimiter(final BookAllocator memory, final OrderLists lists)
+    public OrderCountLimiter(final BookAllocator memory, final OrderLists lists)
     {
         this.lists = lists;
         order = memory.newView();
         Arrays.fill(limits, OrderLimits.NONE);
     }
 
-    OrderLimits limits(final int instrumentId)
+    public OrderLimits limits(final int instrumentId)
     {
         return limits[instrumentId];
     }
 
-    void set(final int instrumentId, final OrderLimits newLimits)
+    public void set(final int instrumentId, final OrderLimits newLimits)
     {
         isOn = true;
         limits[instrumentId] = newLimits;
     }
 
     /** Whether a limit was ever set. If not, the checks can be skipped. */
-    boolean isOn()
+    public boolean isOn()
     {
         return isOn;
     }
 
     /** Returns the limit that made the last check fail. */
-    int exceededLimit()
+    public int exceededLimit()
     {
         return exceededLimit;
     }
 
-    RejectCode check(final Account account, final PlaceOrder command)
+    public RejectCode check(final Account account, final PlaceOrder command)
     {
         added.clear();
         added.add(command.orderType, NULL_VALUE != command.displayQuantity, false);
         return check(account, command.instrumentId, 1);
     }
 
-    RejectCode check(final Account account, final PlaceOrderList command)
+    public RejectCode check(final Account account, final PlaceOrderList command)
     {
         final int count = command.contingencyType.orderCount();
         added.clear();

@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.money;
 
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.RequestId;

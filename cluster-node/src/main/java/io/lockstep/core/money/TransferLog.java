@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.money;
 
 import io.lockstep.core.memory.OffHeapMemory;
 import io.lockstep.core.types.ExchangeLimits;
@@ -12,17 +12,17 @@ import io.lockstep.core.types.RequestId;
  * A two-phase withdrawal has two records: its hold and its completion. The records form a ring, sorted by time. A full
  * ring rejects new commands and never evicts early.
  */
-final class TransferLog
+public final class TransferLog
 {
-    static final int NONE = -1;
+    public static final int NONE = -1;
     /** Any money command except the second phase of a withdrawal. */
-    static final int COMMAND = 0;
+    public static final int COMMAND = 0;
     /** A held withdrawal was settled. */
-    static final int SETTLED = 1;
+    public static final int SETTLED = 1;
     /** A held withdrawal was released. */
-    static final int RELEASED = 2;
+    public static final int RELEASED = 2;
     /** The approval of a command with this id was declined. */
-    static final int DECLINED = 3;
+    public static final int DECLINED = 3;
 
     private static final int LONGS_PER_RECORD = 10;
     private static final int ACCOUNT_ID = 0;
@@ -50,7 +50,7 @@ final class TransferLog
     /** Time of the oldest record, cached because every command checks it. */
     private long oldestTimeNs = Long.MAX_VALUE;
 
-    TransferLog(final int maxSize)
+    public TransferLog(final int maxSize)
     {
         this.maxSize = maxSize;
         defaultMaxSize = maxSize;
@@ -62,18 +62,18 @@ final class TransferLog
         return 2 * Integer.highestOneBit(maxSize / RECORDS_PER_PAGE + 1);
     }
 
-    int capacity()
+    public int capacity()
     {
         return maxSize;
     }
 
-    boolean hasDefaultCapacity()
+    public boolean hasDefaultCapacity()
     {
         return defaultMaxSize == maxSize;
     }
 
     /** Only the page table grows. Records take memory when they are added. */
-    void capacity(final int capacity)
+    public void capacity(final int capacity)
     {
         Invariants.require(capacity >= size(), "the capacity covers the records");
         maxSize = capacity;
@@ -88,17 +88,17 @@ final class TransferLog
         }
     }
 
-    int size()
+    public int size()
     {
         return (int)(tail - head);
     }
 
-    boolean hasRoomFor(final int count)
+    public boolean hasRoomFor(final int count)
     {
         return size() + count <= maxSize;
     }
 
-    void expire(final long nowNs)
+    public void expire(final long nowNs)
     {
         while (oldestTimeNs < nowNs - ExchangeLimits.TRANSFER_MEMORY_NS)
         {
@@ -115,18 +115,18 @@ final class TransferLog
     }
 
     /** Returns the index of the command with this id, or NONE. The oldest record has index 0. */
-    int find(final long accountId, final RequestId transferId)
+    public int find(final long accountId, final RequestId transferId)
     {
         return find(accountId, transferId, 1 << COMMAND);
     }
 
     /** Returns the index of the completion of the withdrawal with this id, or NONE. */
-    int findCompletion(final long accountId, final RequestId transferId)
+    public int findCompletion(final long accountId, final RequestId transferId)
     {
         return find(accountId, transferId, 1 << SETTLED | 1 << RELEASED);
     }
 
-    boolean isDeclined(final long accountId, final RequestId transferId)
+    public boolean isDeclined(final long accountId, final RequestId transferId)
     {
         return NONE != find(accountId, transferId, 1 << DECLINED);
     }
@@ -146,7 +146,7 @@ final class TransferLog
         return NONE;
     }
 
-    void add(
+    public void add(
         final long accountId,
         final RequestId transferId,
         final int kind,
@@ -175,37 +175,37 @@ final class TransferLog
         oldestTimeNs = longAt(head, APPLIED_TIME_NS);
     }
 
-    long accountId(final int index)
+    public long accountId(final int index)
     {
         return longAt(head + index, ACCOUNT_ID);
     }
 
-    long appliedTimeNs(final int index)
+    public long appliedTimeNs(final int index)
     {
         return longAt(head + index, APPLIED_TIME_NS);
     }
 
-    int kind(final int index)
+    public int kind(final int index)
     {
         return (int)(longAt(head + index, ID_WORD_4_AND_KIND) >>> 32);
     }
 
-    long fingerprint(final int index)
+    public long fingerprint(final int index)
     {
         return longAt(head + index, FINGERPRINT);
     }
 
-    long available(final int index)
+    public long available(final int index)
     {
         return longAt(head + index, AVAILABLE);
     }
 
-    long held(final int index)
+    public long held(final int index)
     {
         return longAt(head + index, HELD);
     }
 
-    void copyId(final int index, final RequestId to)
+    public void copyId(final int index, final RequestId to)
     {
         final long at = head + index;
         to.set(longAt(at, ID_WORD_0), longAt(at, ID_WORD_0 + 1), longAt(at, ID_WORD_0 + 2), longAt(at, ID_WORD_0 + 3),
@@ -213,7 +213,7 @@ final class TransferLog
     }
 
     /** Off-heap bytes that records have used. */
-    long recordBytes()
+    public long recordBytes()
     {
         return pageCount * PAGE_LENGTH;
     }

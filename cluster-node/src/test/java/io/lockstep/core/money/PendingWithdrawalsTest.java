@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.money;
 
 import io.lockstep.core.types.RequestId;
 import org.junit.jupiter.params.ParameterizedTest;

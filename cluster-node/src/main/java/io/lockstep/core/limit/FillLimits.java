@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.limit;
 
 import io.lockstep.core.types.ExchangeLimits;
 
@@ -8,10 +8,10 @@ import java.util.Arrays;
  * How many resting orders one incoming order may meet. Each fill counts, and so does each prevented self-trade. All
  * other commands wait while an order matches, so this bounds their wait.
  */
-final class FillLimits
+public final class FillLimits
 {
     /** The instrument id of the limit for all instruments without their own. */
-    static final int EXCHANGE_WIDE = 0;
+    public static final int EXCHANGE_WIDE = 0;
 
     private static final int UNLIMITED = 0;
     /** An instrument then inherits the exchange-wide limit. If that is unset too, there is no limit. */
@@ -19,34 +19,34 @@ final class FillLimits
 
     private final int[] limits = new int[ExchangeLimits.MAX_INSTRUMENTS + 1];
 
-    FillLimits()
+    public FillLimits()
     {
         Arrays.fill(limits, UNSET);
     }
 
-    static boolean isValid(final int instrumentId, final int maxFills)
+    public static boolean isValid(final int instrumentId, final int maxFills)
     {
         return maxFills >= (EXCHANGE_WIDE == instrumentId ? UNLIMITED : UNSET);
     }
 
-    boolean isSet(final int instrumentId)
+    public boolean isSet(final int instrumentId)
     {
         return UNSET != limits[instrumentId];
     }
 
     /** Returns the value that was set: 0 is unlimited, and -1 selects the exchange-wide limit. */
-    int get(final int instrumentId)
+    public int get(final int instrumentId)
     {
         return limits[instrumentId];
     }
 
-    void set(final int instrumentId, final int maxFills)
+    public void set(final int instrumentId, final int maxFills)
     {
         limits[instrumentId] = maxFills;
     }
 
     /** Returns the limit that applies in an instrument; Long.MAX_VALUE if there is none. */
-    long inForce(final int instrumentId)
+    public long inForce(final int instrumentId)
     {
         final int limit = limits[UNSET == limits[instrumentId] ? EXCHANGE_WIDE : instrumentId];
         return limit <= UNLIMITED ? Long.MAX_VALUE : limit;

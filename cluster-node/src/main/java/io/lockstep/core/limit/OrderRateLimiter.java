@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.limit;
 
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.ubs.Account;
@@ -7,13 +7,13 @@ import io.lockstep.core.ubs.Account;
  * Limits an account's new orders per ten seconds and per UTC day, in fixed windows of cluster time. Counting starts
  * when the first limit is set, so a log without limits replays unchanged.
  */
-final class OrderRateLimiter
+public final class OrderRateLimiter
 {
-    static final int UNLIMITED = 0;
+    public static final int UNLIMITED = 0;
     /** Sentinel: the account uses the exchange-wide limit. */
-    static final int EXCHANGE_WIDE = Account.EXCHANGE_WIDE;
-    static final int TEN_SECONDS = 0;
-    static final int DAY = 1;
+    public static final int EXCHANGE_WIDE = Account.EXCHANGE_WIDE;
+    public static final int TEN_SECONDS = 0;
+    public static final int DAY = 1;
 
     private static final long[] SPAN_NS = {10_000_000_000L, 86_400_000_000_000L};
 
@@ -21,13 +21,13 @@ final class OrderRateLimiter
     private boolean isOn;
 
     /** Whether a limit was ever set. */
-    boolean isOn()
+    public boolean isOn()
     {
         return isOn;
     }
 
     /** Sets the exchange-wide limits, which apply to accounts without their own. */
-    void set(final int perTenSeconds, final int perDay)
+    public void set(final int perTenSeconds, final int perDay)
     {
         isOn = true;
         limits[TEN_SECONDS] = perTenSeconds;
@@ -35,27 +35,27 @@ final class OrderRateLimiter
     }
 
     /** Sets the limits of one account. */
-    void set(final Account account, final int perTenSeconds, final int perDay)
+    public void set(final Account account, final int perTenSeconds, final int perDay)
     {
         isOn = true;
         account.orderLimit(TEN_SECONDS, perTenSeconds);
         account.orderLimit(DAY, perDay);
     }
 
-    int limit(final int span)
+    public int limit(final int span)
     {
         return limits[span];
     }
 
     /** Returns the account's own limit, or else the exchange-wide limit. */
-    int limit(final Account account, final int span)
+    public int limit(final Account account, final int span)
     {
         final int own = account.orderLimit(span);
         return EXCHANGE_WIDE == own ? limits[span] : own;
     }
 
     /** Returns the reject code if this many more orders would exceed a limit, else NONE. */
-    RejectCode check(final Account account, final long nowNs, final int orders)
+    public RejectCode check(final Account account, final long nowNs, final int orders)
     {
         if (isExceeded(account, TEN_SECONDS, nowNs, orders))
         {
@@ -71,18 +71,18 @@ final class OrderRateLimiter
     }
 
     /** Returns the number of orders that the account has placed in the current window. */
-    int count(final Account account, final int span, final long nowNs)
+    public int count(final Account account, final int span, final long nowNs)
     {
         return account.orderCount(span, spanNumber(span, nowNs));
     }
 
-    void add(final Account account, final long nowNs)
+    public void add(final Account account, final long nowNs)
     {
         restore(account, nowNs, next(count(account, TEN_SECONDS, nowNs)), next(count(account, DAY, nowNs)));
     }
 
     /** Takes an order that has its first fill off the counts of the current windows, whenever it was placed. */
-    void onFirstFill(final Account account, final long nowNs)
+    public void onFirstFill(final Account account, final long nowNs)
     {
         restore(account, nowNs,
             Math.max(0, count(account, TEN_SECONDS, nowNs) - 1), Math.max(0, count(account, DAY, nowNs) - 1));
@@ -97,7 +97,7 @@ final class OrderRateLimiter
         return Integer.MAX_VALUE == count ? count : count + 1;
     }
 
-    void restore(final Account account, final long nowNs, final int inTenSeconds, final int inDay)
+    public void restore(final Account account, final long nowNs, final int inTenSeconds, final int inDay)
     {
         account.orderCount(TEN_SECONDS, spanNumber(TEN_SECONDS, nowNs), inTenSeconds);
         account.orderCount(DAY, spanNumber(DAY, nowNs), inDay);

@@ -1,4 +1,4 @@
-package io.lockstep.core;
+package io.lockstep.core.limit;
 
 import io.lockstep.core.memory.OffHeapIntArray;
 import io.lockstep.core.memory.OffHeapMemory;
@@ -15,10 +15,10 @@ import java.util.Arrays;
  * <p>
  * A binary heap orders the countdowns by deadline, account id and instrument id. Only growth allocates.
  */
-final class DeadMansSwitches
+public final class DeadMansSwitches
 {
     /** No countdown. */
-    static final int NONE = 0;
+    public static final int NONE = 0;
     /** Sentinel instrument id: the countdown covers all instruments. */
     static final int EVERYWHERE = 0;
 
@@ -39,29 +39,29 @@ final class DeadMansSwitches
     private int free = NONE;
     private long nextDeadlineNs = Long.MAX_VALUE;
 
-    DeadMansSwitches(final UBSCore ubs, final int maxSize)
+    public DeadMansSwitches(final UBSCore ubs, final int maxSize)
     {
         this.ubs = ubs;
         this.maxSize = maxSize;
     }
 
-    boolean isDue(final long nowNs)
+    public boolean isDue(final long nowNs)
     {
         return nextDeadlineNs <= nowNs;
     }
 
     /** Returns the countdown with the earliest deadline. */
-    int first()
+    public int first()
     {
         return heap.get(0);
     }
 
-    boolean hasRoom()
+    public boolean hasRoom()
     {
         return size < maxSize;
     }
 
-    int find(final int accountIndex, final int instrumentId)
+    public int find(final int accountIndex, final int instrumentId)
     {
         final long hash = hash(accountIndex, instrumentId);
         for (int slot = byOwner.first(hash); HashIndex.MISSING != slot; slot = byOwner.next(hash, slot))
@@ -81,7 +81,7 @@ final class DeadMansSwitches
     }
 
     /** Starts or restarts a countdown. */
-    void set(final int accountIndex, final int instrumentId, final long deadlineNs)
+    public void set(final int accountIndex, final int instrumentId, final long deadlineNs)
     {
         final int known = find(accountIndex, instrumentId);
         if (NONE != known)
@@ -112,7 +112,7 @@ final class DeadMansSwitches
         return countdown;
     }
 
-    void remove(final int countdown)
+    public void remove(final int countdown)
     {
         final long offset = (long)countdown * LENGTH + HEAP_INDEX;
         final int index = memory.getInt(offset);
@@ -184,23 +184,23 @@ final class DeadMansSwitches
             (accountId == otherAccountId && instrumentId(countdown) < instrumentId(other));
     }
 
-    long deadlineNs(final int countdown)
+    public long deadlineNs(final int countdown)
     {
         return memory.getLong((long)countdown * LENGTH + DEADLINE_NS);
     }
 
-    int accountIndex(final int countdown)
+    public int accountIndex(final int countdown)
     {
         return memory.getInt((long)countdown * LENGTH + ACCOUNT_INDEX);
     }
 
-    int instrumentId(final int countdown)
+    public int instrumentId(final int countdown)
     {
         return memory.getInt((long)countdown * LENGTH + INSTRUMENT_ID);
     }
 
     /** Returns all countdowns in a new array, earliest deadline first. */
-    int[] inOrder()
+    public int[] inOrder()
     {
         final Integer[] sorted = new Integer[size];
         Arrays.setAll(sorted, i -> heap.get(i));

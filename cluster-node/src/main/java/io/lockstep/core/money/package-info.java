@@ -1,0 +1,2 @@
+/** What the core remembers of money commands: their ids and their holds. */
+package io.lockstep.core.money;
