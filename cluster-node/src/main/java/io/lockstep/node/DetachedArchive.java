@@ -8,6 +8,7 @@ import io.lockstep.aeronpatch.DriverConnector;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.node.security.Principals;
 import io.lockstep.node.storage.StorageContext;
+import io.lockstep.node.tuning.AgentThreadTracker;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 

@@ -39,6 +39,8 @@ import io.lockstep.node.storage.SnapshotJob;
 import io.lockstep.node.storage.SnapshotProcessRunner;
 import io.lockstep.node.storage.SnapshotScheduler;
 import io.lockstep.node.storage.SnapshotTrigger;
+import io.lockstep.node.tuning.AgentThreadTracker;
+import io.lockstep.node.tuning.CpuPins;
 import io.lockstep.sbe.archive.EventArchive;
 import io.lockstep.service.DeferringService;
 import io.lockstep.service.ExchangeClusteredService;
@@ -111,12 +113,12 @@ public final class ExchangeNode implements AutoCloseable
     private volatile boolean hasStartedEmpty;
     private volatile boolean isClosing;
 
-    interface ServiceFactory
+    public interface ServiceFactory
     {
         ClusteredService create(ServiceStatus status, EventFsyncWorker disk, Predicate<Principal> isAdmitted);
     }
 
-    ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
+    public ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
     {
         this(configuration, wakeupGroup, service, ClockSettings.DEFAULT, null);
     }

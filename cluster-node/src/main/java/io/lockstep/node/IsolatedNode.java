@@ -18,6 +18,7 @@ import io.lockstep.aeronpatch.MutedSendEndpoint;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.SessionIdRaiser;
 import io.lockstep.node.security.Principals;
+import io.lockstep.node.tuning.AgentThreadTracker;
 import io.lockstep.service.FatalEntryException;
 import io.lockstep.service.snapshot.SnapshotFailedException;
 import io.lockstep.service.status.ServiceCounters;

@@ -1,5 +1,8 @@
 package io.lockstep.node;
 
+import io.lockstep.node.tuning.GroupCommit;
+import io.lockstep.node.tuning.IdleMode;
+import io.lockstep.node.tuning.Profile;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.testing.ConfigurationPage;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.lockstep.node.security.Principals;
+import io.lockstep.node.tuning.AgentThreadTracker;
 import io.lockstep.sbe.EventStream;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.EpochClock;

@@ -11,6 +11,7 @@ import io.lockstep.node.integrity.SetAsideStore;
 import io.lockstep.node.integrity.TruncationGuard;
 import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.security.Principals;
+import io.lockstep.node.tuning.AgentThreadTracker;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;

@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import io.lockstep.util.StoppableLoop;
 
@@ -16,13 +16,13 @@ import java.util.concurrent.ThreadFactory;
  * Creates and tracks the threads of the node's agents. A thread that terminates while the node runs fails the node: an
  * error can kill an agent without calling any termination hook, which would leave the node half running.
  */
-final class AgentThreadTracker
+public final class AgentThreadTracker
 {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final List<StoppableLoop> guards = new CopyOnWriteArrayList<>();
     private final Map<String, String> kernelIds = new ConcurrentHashMap<>();
 
-    ThreadFactory threadFactory(final String name)
+    public ThreadFactory threadFactory(final String name)
     {
         return (task) ->
         {
@@ -33,7 +33,7 @@ final class AgentThreadTracker
     }
 
     /** Tracks a loop without which the node would stay ready, but unchecked. */
-    void track(final StoppableLoop guard)
+    public void track(final StoppableLoop guard)
     {
         guards.add(guard);
     }
@@ -53,18 +53,18 @@ final class AgentThreadTracker
     }
 
     /** Returns the kernel's id of a started thread. */
-    String kernelId(final String name)
+    public String kernelId(final String name)
     {
         return kernelIds.get(name);
     }
 
-    boolean haveStarted(final Collection<String> names)
+    public boolean haveStarted(final Collection<String> names)
     {
         return kernelIds.keySet().containsAll(names);
     }
 
     /** Returns an exception that carries the stack of each agent's thread, for the log. */
-    Throwable stacks()
+    public Throwable stacks()
     {
         final Throwable all = new Throwable("the agents' threads");
         for (final Thread thread : threads)
@@ -77,7 +77,7 @@ final class AgentThreadTracker
     }
 
     /** Returns the name of a terminated agent thread, or null. */
-    String findEnded()
+    public String findEnded()
     {
         for (final Thread thread : threads)
         {

@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import io.lockstep.settings.SettingsException;
 
@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
  */
 public record CpuPins(Map<String, Integer> cpuByThread)
 {
-    static final CpuPins NONE = new CpuPins(Map.of());
+    public static final CpuPins NONE = new CpuPins(Map.of());
 
     private static final Pattern PIN = Pattern.compile(" *([a-z-]+) *: *([0-9]{1,4}) *");
 
     /** Returns null unless the text is a list of {@code thread:cpu} that names no thread twice. */
-    static CpuPins parse(final String text)
+    public static CpuPins parse(final String text)
     {
         final Map<String, Integer> cpus = new LinkedHashMap<>();
         for (final String entry : text.split(",", -1))
@@ -43,13 +43,13 @@ public record CpuPins(Map<String, Integer> cpuByThread)
      *
      * @throws SettingsException if this process may not use a CPU.
      */
-    void requireUsable()
+    public void requireUsable()
     {
         cpuByThread.forEach((thread, cpu) -> taskset(thread, "-c", cpu.toString(), "true"));
     }
 
     /** @param threadIds returns the kernel's id of a thread. */
-    void apply(final UnaryOperator<String> threadIds)
+    public void apply(final UnaryOperator<String> threadIds)
     {
         cpuByThread.forEach((thread, cpu) -> taskset(thread, "-pc", cpu.toString(), threadIds.apply(thread)));
     }

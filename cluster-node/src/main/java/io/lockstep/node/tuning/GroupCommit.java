@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import io.lockstep.settings.Rule;
 
@@ -15,7 +15,7 @@ public record GroupCommit(Duration interval, boolean isAdaptive)
     private static final GroupCommit AUTO = new GroupCommit(Duration.ofMillis(10), true);
     private static final long MAX_FIXED_MS = 50;
 
-    static final Rule<GroupCommit> RULE =
+    public static final Rule<GroupCommit> RULE =
         Rule.of("a whole number of ms from 0 to " + MAX_FIXED_MS + ", or auto", GroupCommit::parse);
 
     private static GroupCommit parse(final String text)

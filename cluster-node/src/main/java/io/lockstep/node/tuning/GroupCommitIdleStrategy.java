@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import org.agrona.concurrent.IdleStrategy;
 

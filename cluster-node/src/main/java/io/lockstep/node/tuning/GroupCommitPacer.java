@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import io.lockstep.idle.ReceivePacer;
 import org.agrona.concurrent.NanoClock;

@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -29,14 +29,14 @@ public enum IdleMode
      *
      * @param waking supplies the strategy for {@link #BACKOFF}.
      */
-    IdleStrategy archiveStrategy(final Profile profile, final Supplier<IdleStrategy> waking)
+    public IdleStrategy archiveStrategy(final Profile profile, final Supplier<IdleStrategy> waking)
     {
         return PARK == this && Profile.DURABLE == profile ?
             new GroupCommitIdleStrategy(GROUP_COMMIT_PAUSE_NS) : strategy(waking);
     }
 
     /** @param waking supplies the strategy for {@link #BACKOFF}. */
-    IdleStrategy strategy(final Supplier<IdleStrategy> waking)
+    public IdleStrategy strategy(final Supplier<IdleStrategy> waking)
     {
         return switch (this)
         {

@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ConsensusModule;
@@ -36,7 +36,7 @@ import java.util.function.BooleanSupplier;
  * <p>
  * A thread reads counters only through its own Aeron client, because each client unmaps them when it closes.
  */
-final class NodeWakeups
+public final class NodeWakeups
 {
     private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
@@ -66,7 +66,7 @@ final class NodeWakeups
     private long writtenBytes;
     private long recordedLogPosition;
 
-    NodeWakeups(final WakeupGroup group, final GroupCommit groupCommit)
+    public NodeWakeups(final WakeupGroup group, final GroupCommit groupCommit)
     {
         this.group = group;
         final long intervalNs = groupCommit.interval().toNanos();
@@ -82,14 +82,14 @@ final class NodeWakeups
         return INGRESS_STREAM_ID == streamId || CONSENSUS_STREAM_ID == streamId;
     }
 
-    TimerService newTimerService(final TimeUnit timeUnit, final TimerService.TimerHandler handler)
+    public TimerService newTimerService(final TimeUnit timeUnit, final TimerService.TimerHandler handler)
     {
         timers = new DeadlineTimerService(new PriorityHeapTimerServiceSupplier().newInstance(timeUnit, handler));
         return timers;
     }
 
     /** Returns the consensus module's idle strategy. The context must be concluded. */
-    IdleStrategy consensusModule(final ConsensusModule.Context context)
+    public IdleStrategy consensusModule(final ConsensusModule.Context context)
     {
         group.addMember(context.aeron());
         // The thread must wake regularly to send heartbeats.
@@ -107,18 +107,18 @@ final class NodeWakeups
      * Returns the idle strategy with which the consensus module blocks until the archive answers. Neither the archive
      * nor a lent driver would notice the request otherwise.
      */
-    IdleStrategy awaitingArchive()
+    public IdleStrategy awaitingArchive()
     {
         return new PollingRequester(group, new BackoffIdleStrategy());
     }
 
-    void onLaunched(final ConsensusModule consensusModule)
+    public void onLaunched(final ConsensusModule consensusModule)
     {
         log = new LogPositionReader(consensusModule);
     }
 
     /** The consensus module sleeps only briefly while it holds a command back. */
-    void pollWhile(final BooleanSupplier holdsCommand)
+    public void pollWhile(final BooleanSupplier holdsCommand)
     {
         this.holdsCommand = holdsCommand;
     }
@@ -179,7 +179,7 @@ final class NodeWakeups
     }
 
     /** Returns the archive's idle strategy. The context must be concluded. */
-    IdleStrategy archive(final Archive.Context context)
+    public IdleStrategy archive(final Archive.Context context)
     {
         group.addMember(context.aeron());
         return archive
@@ -219,7 +219,7 @@ final class NodeWakeups
         return before != recordedLogPosition;
     }
 
-    IdleStrategy service(final ClusteredService clusteredService)
+    public IdleStrategy service(final ClusteredService clusteredService)
     {
         if (clusteredService instanceof DeferringService deferring)
         {

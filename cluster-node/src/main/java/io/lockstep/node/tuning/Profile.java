@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 /** The durability profile: whether data is fsynced before it is acknowledged. */
 public enum Profile

@@ -1,4 +1,4 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ public enum Threading
     }
 
     /** The names of the node's agent threads. */
-    List<String> threadNames()
+    public List<String> threadNames()
     {
         return threadNames;
     }

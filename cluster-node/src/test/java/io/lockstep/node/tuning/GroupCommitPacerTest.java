@@ -1,10 +1,10 @@
-package io.lockstep.node;
+package io.lockstep.node.tuning;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
 
-import static io.lockstep.node.GroupCommitPacer.ROUNDS_PER_INTERVAL;
+import static io.lockstep.node.tuning.GroupCommitPacer.ROUNDS_PER_INTERVAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
