@@ -1,6 +1,6 @@
 package io.lockstep.gateway;
 
-import io.lockstep.gateway.cluster.SealedKeyFetcher;
+import io.lockstep.gateway.cluster.keys.SealedKeyFetcher;
 import io.lockstep.gateway.security.ApiKeyFile;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeyFileReconciler;

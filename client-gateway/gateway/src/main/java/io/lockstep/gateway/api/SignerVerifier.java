@@ -1,8 +1,8 @@
 package io.lockstep.gateway.api;
 
 import io.lockstep.gateway.cluster.ClusterCommand;
-import io.lockstep.gateway.cluster.KeyCommands;
 import io.lockstep.gateway.cluster.Outcome;
+import io.lockstep.gateway.cluster.keys.KeyCommands;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;

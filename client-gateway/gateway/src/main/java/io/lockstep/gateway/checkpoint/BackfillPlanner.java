@@ -1,8 +1,8 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
-import io.lockstep.gateway.cluster.BackfillWindow.Start;
-import io.lockstep.gateway.cluster.ModelStartPoint.Source;
+import io.lockstep.gateway.checkpoint.BackfillWindow.Start;
+import io.lockstep.gateway.checkpoint.ModelStartPoint.Source;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.history.HistoryGap;

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
 
@@ -6,18 +6,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Bounds a backfill, so that its cost does not grow with the exchange's age. */
-record BackfillWindow(long reportRetentionNs, Locator locator)
+public record BackfillWindow(long reportRetentionNs, Locator locator)
 {
     private static final long MARGIN_NS = TimeUnit.HOURS.toNanos(1);
     /** The margin supplies each market's price before its last 24 hours. */
     static final long LENGTH_NS = TimeUnit.DAYS.toNanos(1) + MARGIN_NS;
 
     /** @param isClipped whether the node lacks the events at the wanted time, so that this start is later. */
-    record Start(Checkpoint checkpoint, boolean isClipped)
+    public record Start(Checkpoint checkpoint, boolean isClipped)
     {
     }
 
-    interface Locator
+    public interface Locator
     {
         /** As {@link EventLocator#locate}. */
         Start locate(long timeNs, BooleanSupplier isStopped);

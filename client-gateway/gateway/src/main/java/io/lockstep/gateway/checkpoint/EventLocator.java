@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
@@ -7,7 +7,7 @@ import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.event.EventView;
-import io.lockstep.gateway.cluster.BackfillWindow.Start;
+import io.lockstep.gateway.checkpoint.BackfillWindow.Start;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;
@@ -38,7 +38,7 @@ import static io.lockstep.sbe.EventStream.TERM_LENGTH;
 /**
  * Finds a time in a node's recording of events, by a binary search over the first events of its terms. Calls block.
  */
-final class EventLocator
+public final class EventLocator
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(EventLocator.class);
     private static final int REPLAY_STREAM_ID = EventStream.STREAM_ID + 1;
@@ -59,7 +59,7 @@ final class EventLocator
     }
 
     /** @param eventArchive null for none. */
-    EventLocator(final SnapshotFetcher nodes, final String responseHost, final Path eventArchive)
+    public EventLocator(final SnapshotFetcher nodes, final String responseHost, final Path eventArchive)
     {
         this.eventArchive = eventArchive;
         this.nodes = nodes;
@@ -67,7 +67,7 @@ final class EventLocator
     }
 
     /** A start shortly before a cluster time, or else the oldest one. Null once it is stopped. */
-    Start locate(final long timeNs, final BooleanSupplier isStopped)
+    public Start locate(final long timeNs, final BooleanSupplier isStopped)
     {
         // All nodes have the same events at the same positions, so the search continues after a failure.
         final Map<Long, Probe> probes = new HashMap<>();

@@ -1,5 +1,7 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
+import io.lockstep.gateway.follow.EventFeed;
+import io.lockstep.gateway.follow.EventRecorder;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.util.Threads;
 import org.slf4j.Logger;

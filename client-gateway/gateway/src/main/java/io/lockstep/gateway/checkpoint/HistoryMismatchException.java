@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 /** The read model's start point was built from a different event stream than the cluster's. */
 final class HistoryMismatchException extends IllegalStateException

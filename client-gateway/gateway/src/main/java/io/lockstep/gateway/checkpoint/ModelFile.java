@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.model.ModelReader;
@@ -24,7 +24,7 @@ import java.util.Set;
  * The file format of a saved read model, which spares the gateway a full replay at start-up. The file can always be
  * rebuilt, and suits any gateway of the same exchange. Each part is framed by its length and its checksum.
  */
-final class ModelFile
+public final class ModelFile
 {
     /** The ASCII bytes of "LOCKSTEP". */
     private static final long MAGIC = 0x4C4F434B53544550L;
@@ -51,7 +51,7 @@ final class ModelFile
     }
 
     /** Reads a whole file. A corrupt file throws an {@link IOException} or an {@link IllegalArgumentException}. */
-    static Content read(final Path file) throws IOException
+    public static Content read(final Path file) throws IOException
     {
         try (DataInputStream input = new DataInputStream(
             new BufferedInputStream(Files.newInputStream(file), BUFFER_LENGTH)))

@@ -1,7 +1,7 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
-import io.lockstep.gateway.cluster.ModelStartPoint.Source;
+import io.lockstep.gateway.checkpoint.ModelStartPoint.Source;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.util.Threads;
@@ -20,15 +20,15 @@ import java.util.function.BooleanSupplier;
  * Chooses and loads the read model's start point on a background thread. It prefers the gateway's own file, but takes a
  * node's snapshot if that avoids replaying many events. With neither, the model starts from the first event.
  */
-final class ModelLoader implements AutoCloseable
+public final class ModelLoader implements AutoCloseable
 {
     /** Replaying this many events takes a few seconds, and yields more history than a snapshot has. */
-    static final long MAX_EVENTS_TO_READ = 250_000;
+    public static final long MAX_EVENTS_TO_READ = 250_000;
     static final int HEAP_PER_FILE_BYTE = 2;
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelLoader.class);
 
     /** The source of the nodes' snapshots. */
-    interface Snapshots
+    public interface Snapshots
     {
         /** As {@link SnapshotFetcher#newest}. */
         SnapshotModelBuilder newest(long minEventSeq, BooleanSupplier isStopped);
@@ -46,13 +46,13 @@ final class ModelLoader implements AutoCloseable
     private volatile boolean isClosed;
 
     /** @param maxEventsToRead a snapshot is used only if it saves replaying more events than this. */
-    ModelLoader(final Path file, final Snapshots snapshots, final long maxEventsToRead)
+    public ModelLoader(final Path file, final Snapshots snapshots, final long maxEventsToRead)
     {
         this(file, snapshots, maxEventsToRead, Runtime.getRuntime().maxMemory(), null);
     }
 
     /** @param window null to backfill from the first event. */
-    ModelLoader(
+    public ModelLoader(
         final Path file,
         final Snapshots snapshots,
         final long maxEventsToRead,
@@ -86,13 +86,13 @@ final class ModelLoader implements AutoCloseable
     }
 
     /** Takes the start point; null while it is still loading, and after it has been taken. */
-    ModelStartPoint poll()
+    public ModelStartPoint poll()
     {
         return found.getAndSet(null);
     }
 
     /** Rules out the start point's source and looks for another. Returns false if no source is left. */
-    boolean reject(final ModelStartPoint start, final String reason)
+    public boolean reject(final ModelStartPoint start, final String reason)
     {
         LOGGER.warn("the read model cannot begin with {}: {}", textOf(start), reason);
         final boolean isNew = rejected.add(start.source());

@@ -1,6 +1,8 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
+import io.lockstep.gateway.follow.EventRecorder;
+import io.lockstep.gateway.follow.ModelUpdater;
 import io.lockstep.gateway.model.ModelWriter;
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.util.Threads;
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * Saves the read model to its file once a minute if it has changed, and at shutdown. The agent's thread serialises one
  * part per duty cycle, and a background thread writes it.
  */
-final class ModelSaver implements AutoCloseable
+public final class ModelSaver implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelSaver.class);
     static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
@@ -51,7 +53,7 @@ final class ModelSaver implements AutoCloseable
     private volatile long neededEventSeq;
 
     /** @param recorder is synced first, because a restart replays only the events after the saved model. */
-    ModelSaver(final Path file, final EventRecorder recorder)
+    public ModelSaver(final Path file, final EventRecorder recorder)
     {
         this.recorder = recorder;
         this.file = file;

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.gateway.model.ReadModel;
@@ -11,10 +11,10 @@ import io.lockstep.gateway.model.ReadModel;
  * @param lastHash the unsigned chain hash of that event.
  * @param past an earlier start point from which the events that a snapshot skips can be read, or null.
  */
-record ModelStartPoint(
+public record ModelStartPoint(
     Source source, ReadModel model, Checkpoint checkpoint, long last, long lastHash, ModelStartPoint past)
 {
-    enum Source
+    public enum Source
     {
         /** The gateway's own file. */
         FILE,

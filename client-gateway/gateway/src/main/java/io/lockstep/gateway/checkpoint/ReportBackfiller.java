@@ -1,7 +1,11 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import io.lockstep.gateway.follow.EventFeed;
+import io.lockstep.gateway.follow.EventRecorder;
+import io.lockstep.gateway.follow.ModelUpdater;
+import io.lockstep.gateway.follow.RetryingEventFeed;
 import org.agrona.concurrent.SystemNanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,8 +1,12 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.gateway.follow.EventFeed;
+import io.lockstep.gateway.follow.EventRecorder;
+import io.lockstep.gateway.follow.ModelUpdater;
+import io.lockstep.gateway.follow.RetryingEventFeed;
 import io.lockstep.gateway.model.ReadModel;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -17,7 +21,7 @@ import java.util.function.Consumer;
  * Restores the read model from a start point, feeds it the later events, and saves it periodically. If the start point
  * turns out not to match the nodes' event stream, another start point is loaded.
  */
-final class RestoringEventFeed implements EventFeed, EventHandler
+public final class RestoringEventFeed implements EventFeed, EventHandler
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestoringEventFeed.class);
 
@@ -43,7 +47,7 @@ final class RestoringEventFeed implements EventFeed, EventHandler
      * @param loader must already be looking for a start point.
      * @param tails creates a feed of the events after a checkpoint.
      */
-    RestoringEventFeed(
+    public RestoringEventFeed(
         final ModelUpdater feed,
         final ModelLoader loader,
         final ModelSaver saver,

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
@@ -50,7 +50,7 @@ public final class SnapshotFetcher
         return newest(minEventSeq, isStopped, SnapshotModelBuilder::new);
     }
 
-    SnapshotModelBuilder newest(
+    public SnapshotModelBuilder newest(
         final long minEventSeq, final BooleanSupplier isStopped, final Supplier<SnapshotModelBuilder> builders)
     {
         return ask("fetch a snapshot", isStopped, (archive) -> newest(archive, minEventSeq, builders));

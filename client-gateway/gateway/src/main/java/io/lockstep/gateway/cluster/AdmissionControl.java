@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
  * few requests in flight, so one client cannot fill them. Reads of orders may wait as long as a lag takes to read
  * ahead. So they count in a lane of their own, of which one client gets half at most. Thread-safe.
  */
-final class AdmissionControl
+public final class AdmissionControl
 {
-    static final int MIN_RESERVE = 256;
+    public static final int MIN_RESERVE = 256;
     /** Clients are counted by hash, which bounds the memory. A collision matters only near a limit. */
     private static final int CLIENT_SLOTS = 4_096;
     private static final int FEW_REQUESTS = 32;

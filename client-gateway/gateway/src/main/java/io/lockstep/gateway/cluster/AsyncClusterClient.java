@@ -1,6 +1,7 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.RequestKey;
+import io.lockstep.gateway.follow.AccountOrders;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.order.OrderRateTracker;
 import io.lockstep.projection.OrderInfo;

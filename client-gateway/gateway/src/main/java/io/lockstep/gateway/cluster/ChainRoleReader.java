@@ -4,6 +4,7 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.gateway.follow.EventFeed;
 import io.lockstep.gateway.model.order.ChainRoleProjection;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.order.ChainRole;

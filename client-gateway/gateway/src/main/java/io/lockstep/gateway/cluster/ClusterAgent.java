@@ -5,6 +5,10 @@ import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.ModelQuery.Awaited;
+import io.lockstep.gateway.follow.AccountOrders;
+import io.lockstep.gateway.follow.EventFeed;
+import io.lockstep.gateway.follow.ModelObserver;
+import io.lockstep.gateway.follow.ModelUpdater;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.model.keys.SealedKeys;
@@ -119,7 +123,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         this.lastCycleNs = clock.nanoTime();
     }
 
-    void attach(final ClusterLink clusterLink, final EventFeed eventFeed)
+    public void attach(final ClusterLink clusterLink, final EventFeed eventFeed)
     {
         link = clusterLink;
         feed.attach(eventFeed);
@@ -193,7 +197,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     }
 
     /** Receives the events. It must be called on the agent's thread. */
-    ModelUpdater feed()
+    public ModelUpdater feed()
     {
         return feed;
     }

@@ -6,6 +6,14 @@ import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.HistoryMark;
 import io.lockstep.client.LeaderGuard;
 import io.lockstep.client.PrincipalKey;
+import io.lockstep.gateway.checkpoint.BackfillWindow;
+import io.lockstep.gateway.checkpoint.EventLocator;
+import io.lockstep.gateway.checkpoint.ModelLoader;
+import io.lockstep.gateway.checkpoint.ModelSaver;
+import io.lockstep.gateway.checkpoint.RestoringEventFeed;
+import io.lockstep.gateway.checkpoint.SnapshotFetcher;
+import io.lockstep.gateway.follow.EventFeed;
+import io.lockstep.gateway.follow.EventRecorder;
 import io.lockstep.gateway.security.ImportHistory;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.metrics.AeronMetrics;
@@ -124,7 +132,7 @@ public final class ClusterConnection implements AutoCloseable
             window);
     }
 
-    static EventTail.Context tailContext(
+    public static EventTail.Context tailContext(
         final Settings settings, final PrincipalKey key, final String aeronDirectory, final ErrorHandler errorHandler)
     {
         return new EventTail.Context()

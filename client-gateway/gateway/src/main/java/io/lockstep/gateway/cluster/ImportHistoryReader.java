@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Reads the imports of API keys from the start of the event stream, on the caller's thread. Stateless. */
-final class ImportHistoryReader implements ImportHistory
+public final class ImportHistoryReader implements ImportHistory
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ImportHistoryReader.class);
     private static final int EVENT_LIMIT = 1_024;
@@ -30,7 +30,7 @@ final class ImportHistoryReader implements ImportHistory
 
     private final Supplier<EventTail.Context> contexts;
 
-    ImportHistoryReader(final Supplier<EventTail.Context> contexts)
+    public ImportHistoryReader(final Supplier<EventTail.Context> contexts)
     {
         this.contexts = contexts;
     }

@@ -2,6 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.cluster.Caller.Lane;
 import io.lockstep.gateway.cluster.ModelQuery.Awaited;
+import io.lockstep.gateway.follow.ModelUpdater;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.NanoClock;
 

@@ -6,7 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.PrincipalKey;
-import io.lockstep.gateway.cluster.SnapshotFetcher;
+import io.lockstep.gateway.checkpoint.SnapshotFetcher;
 import io.lockstep.gateway.http.CertificateWatcher;
 import io.lockstep.gateway.http.HttpServer;
 import io.lockstep.gateway.http.ServerCertificate;

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.ReadModel;

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.event.EventType;
@@ -31,7 +31,7 @@ import java.util.TreeMap;
  * The orders and lists of a few accounts, ahead of the read model. It starts with copies of the model's open orders,
  * and ignores the events of all other accounts. Confined to the agent's thread.
  */
-final class AccountsProjection implements EventHandler, OrderListener
+public final class AccountsProjection implements EventHandler, OrderListener
 {
     /** The limit on the open orders that are copied, and separately on the closed orders that are retained. */
     private static final int MAX_ORDERS = MassCancelCollector.MAX_ORDERS;
@@ -46,7 +46,7 @@ final class AccountsProjection implements EventHandler, OrderListener
     private boolean isAtCommandBoundary = true;
 
     /** The model must be between commands, and stay there while accounts are added. */
-    AccountsProjection(final ReadModel model)
+    public AccountsProjection(final ReadModel model)
     {
         this.model = model;
         this.eventSeq = model.eventSeq();
@@ -59,7 +59,7 @@ final class AccountsProjection implements EventHandler, OrderListener
     }
 
     /** Does nothing if the account's orders would exceed the limit. */
-    void add(final long accountId)
+    public void add(final long accountId)
     {
         final AccountView account = model.account(accountId);
         if (null != account && orders.size() + account.openOrderCount() > MAX_ORDERS || !accountIds.add(accountId) ||
@@ -85,7 +85,7 @@ final class AccountsProjection implements EventHandler, OrderListener
     }
 
     /** Null unless it has the account, and the whole command of the event. */
-    AccountOrders ordersOf(final long accountId, final long minEventSeq)
+    public AccountOrders ordersOf(final long accountId, final long minEventSeq)
     {
         return has(accountId) && isAtCommandBoundary && eventSeq >= minEventSeq ?
             new Ahead(accountId, AccountOrders.of(model, accountId)) : null;

@@ -1,10 +1,10 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 
 /** A source of events, polled by the agent: single-threaded and never blocking for long. */
-interface EventFeed extends AutoCloseable
+public interface EventFeed extends AutoCloseable
 {
     /** Delivers events. An exception ends the feed permanently. */
     int poll(int eventLimit);

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
  * The keys always have every change up to {@link #eventSeq}, and never go back. If neither tail advances, they go stale
  * and are rejected. Only {@link #keys} may be called off the agent's thread.
  */
-final class KeyPrefetcher implements EventHandler, AutoCloseable
+public final class KeyPrefetcher implements EventHandler, AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(KeyPrefetcher.class);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -44,19 +44,19 @@ final class KeyPrefetcher implements EventHandler, AutoCloseable
         this.updater = updater;
     }
 
-    SealedKeys keys()
+    public SealedKeys keys()
     {
         final SealedKeys ahead = copy;
         return null == ahead ? updater.model().apiKeys() : ahead;
     }
 
-    long eventSeq()
+    public long eventSeq()
     {
         return Math.max(aheadEventSeq, updater.eventSeq());
     }
 
     /** The listener gets each change once, when it comes into force. */
-    void listen(final BiConsumer<SealedKey, SealedKey> keyListener)
+    public void listen(final BiConsumer<SealedKey, SealedKey> keyListener)
     {
         listener = keyListener;
         updater.model().listenToKeys((old, key) ->
@@ -81,7 +81,7 @@ final class KeyPrefetcher implements EventHandler, AutoCloseable
      * @param isWanted whether to start reading ahead.
      * @param isNeedless whether to stop.
      */
-    int poll(final long nowNs, final boolean isWanted, final boolean isNeedless)
+    public int poll(final long nowNs, final boolean isWanted, final boolean isNeedless)
     {
         if (null != tail && isNeedless)
         {

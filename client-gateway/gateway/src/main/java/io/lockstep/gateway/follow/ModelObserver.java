@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.gateway.model.ModelListener;
 import io.lockstep.gateway.model.ReadModel;

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
  * Applies the event stream to the read model on the agent's thread, and publishes its progress to other threads. It
  * never skips an event: if one cannot be applied, the feed stops and the gateway reports not ready.
  */
-final class ModelUpdater implements EventHandler
+public final class ModelUpdater implements EventHandler
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelUpdater.class);
     /** The events that are read at a time. Commands and replies wait for no more. */
-    static final int EVENT_LIMIT = 256;
+    public static final int EVENT_LIMIT = 256;
     private static final long ESTIMATE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /** How long a starting model that has all events of before its start may try to reach the latest one. */
     private static final long CHASE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -54,23 +54,23 @@ final class ModelUpdater implements EventHandler
     private volatile long versionGaps;
     private volatile long behindSinceNs;
 
-    void attach(final EventFeed eventFeed)
+    public void attach(final EventFeed eventFeed)
     {
         feed = eventFeed;
     }
 
-    void markIn(final HistoryMark historyMark)
+    public void markIn(final HistoryMark historyMark)
     {
         mark = historyMark;
     }
 
-    void observe(final ModelObserver modelObserver)
+    public void observe(final ModelObserver modelObserver)
     {
         observer = ModelObserver.NONE == observer ? modelObserver : new ModelObserverPair(observer, modelObserver);
     }
 
     /** Replaces the recorder, which gets the events that have not been read yet. */
-    void record(final EventRecorder eventRecorder)
+    public void record(final EventRecorder eventRecorder)
     {
         recorder = eventRecorder;
         recorder.follow(model, readEventSeq, afterHash);
@@ -125,12 +125,12 @@ final class ModelUpdater implements EventHandler
         return feed.openTail(checkpoint, handler);
     }
 
-    KeyPrefetcher keys()
+    public KeyPrefetcher keys()
     {
         return keys;
     }
 
-    OrderPrefetcher orders()
+    public OrderPrefetcher orders()
     {
         return orders;
     }
@@ -139,7 +139,7 @@ final class ModelUpdater implements EventHandler
      * Starts from a restored model and expects the events after the checkpoint. The first of them may already be in the
      * model. Reading such an event again verifies that the model was built from this event stream.
      */
-    void begin(final ReadModel known, final Checkpoint checkpoint)
+    public void begin(final ReadModel known, final Checkpoint checkpoint)
     {
         model.take(known);
         before = 0;
@@ -153,7 +153,7 @@ final class ModelUpdater implements EventHandler
     }
 
     /** Takes the history of a model that is at the same event. */
-    void take(final ModelUpdater other)
+    public void take(final ModelUpdater other)
     {
         if (other.model.hasOnlyTrades())
         {
@@ -168,31 +168,31 @@ final class ModelUpdater implements EventHandler
     }
 
     /** Whether the model is consistent, so that it may be saved for the next start. */
-    boolean isSound()
+    public boolean isSound()
     {
         return hasCaughtUp && null == fault && 0 == model.versionGapCount() && model.isAtCommandBoundary();
     }
 
     /** The checkpoint before the model's last event; null until an event has been read. */
-    Checkpoint checkpointBefore()
+    public Checkpoint checkpointBefore()
     {
         return readEventSeq == model.eventSeq() && (before > 0 || 1 == readEventSeq) ?
             new Checkpoint(readEventSeq - 1, before, beforeHash) : null;
     }
 
     /** The last event that has been read. */
-    Checkpoint checkpoint()
+    public Checkpoint checkpoint()
     {
         return new Checkpoint(readEventSeq, after, afterHash);
     }
 
-    long readEventSeq()
+    public long readEventSeq()
     {
         return readEventSeq;
     }
 
     /** The chain hash after the last event. */
-    long chainHash()
+    public long chainHash()
     {
         return afterHash;
     }
@@ -207,7 +207,7 @@ final class ModelUpdater implements EventHandler
         }
     }
 
-    int poll()
+    public int poll()
     {
         if (null != fault)
         {
@@ -245,7 +245,7 @@ final class ModelUpdater implements EventHandler
      * Tracks the model's lag behind the highest eventSeq in the cluster's replies. The model has caught up once it has
      * reached that event for the first time. Under overload it never does, so it then counts as a model that lags.
      */
-    void track(final long nowNs, final long seenEventSeq, final boolean isProbed)
+    public void track(final long nowNs, final long seenEventSeq, final boolean isProbed)
     {
         if (null == fault && isProbed && !hasCaughtUp && seenEventSeq < begunEventSeq)
         {
@@ -304,7 +304,7 @@ final class ModelUpdater implements EventHandler
     }
 
     /** The time until {@link #track} must run again if no event arrives. */
-    long idleTimeoutNs(final long nowNs)
+    public long idleTimeoutNs(final long nowNs)
     {
         if (!isObserved || null != fault || !model.isAtCommandBoundary())
         {
@@ -314,7 +314,7 @@ final class ModelUpdater implements EventHandler
     }
 
     /** The cluster's reply has accepted an order. It usually arrives before the event does. */
-    void onAcceptance(final OrderInfo order, final long acceptedEventSeq, final long accountSeq)
+    public void onAcceptance(final OrderInfo order, final long acceptedEventSeq, final long accountSeq)
     {
         if (isObserved && null == fault && model.isAtCommandBoundary() && acceptedEventSeq > model.eventSeq())
         {
@@ -333,7 +333,7 @@ final class ModelUpdater implements EventHandler
         observer.onCycle(nowNs);
     }
 
-    void close()
+    public void close()
     {
         keys.close();
         orders.close();
@@ -341,58 +341,58 @@ final class ModelUpdater implements EventHandler
     }
 
     /** For the agent's thread only. */
-    ReadModel model()
+    public ReadModel model()
     {
         return model;
     }
 
     /** The last event of the last complete command. */
-    long eventSeq()
+    public long eventSeq()
     {
         return eventSeq;
     }
 
-    ReferenceData referenceData()
+    public ReferenceData referenceData()
     {
         return referenceData;
     }
 
-    boolean hasCaughtUp()
+    public boolean hasCaughtUp()
     {
         return hasCaughtUp;
     }
 
     /** The reason why the feed has stopped, or null while it runs. */
-    String fault()
+    public String fault()
     {
         return fault;
     }
 
     /** The estimated size of the model, at most a second old. */
-    long heapBytes()
+    public long heapBytes()
     {
         return heapBytes;
     }
 
     /** Whether the model has caught up, and the observer has begun to follow it. */
-    boolean isObserved()
+    public boolean isObserved()
     {
         return isObserved;
     }
 
-    long versionGaps()
+    public long versionGaps()
     {
         return versionGaps;
     }
 
     /** When the model began to lag behind the cluster's replies; 0 if it is current. */
-    long behindSinceNs()
+    public long behindSinceNs()
     {
         return behindSinceNs;
     }
 
     /** The first event that the gateway must read after a restart. */
-    long neededEventSeq()
+    public long neededEventSeq()
     {
         return feed.neededEventSeq();
     }

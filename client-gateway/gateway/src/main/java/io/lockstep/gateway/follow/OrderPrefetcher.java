@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
  * applying them. One tail serves all accounts that wait when it starts, and those that were served recently. A further
  * account waits for the next one. Confined to the agent's thread.
  */
-final class OrderPrefetcher implements AutoCloseable
+public final class OrderPrefetcher implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderPrefetcher.class);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -41,7 +41,7 @@ final class OrderPrefetcher implements AutoCloseable
     }
 
     /** The account's orders as of the event or a later one; null if neither the model nor the tail has got there. */
-    AccountOrders ordersOf(final long accountId, final long eventSeq)
+    public AccountOrders ordersOf(final long accountId, final long eventSeq)
     {
         if (updater.model().isAtCommandBoundary() && updater.eventSeq() >= eventSeq)
         {
@@ -66,14 +66,14 @@ final class OrderPrefetcher implements AutoCloseable
     }
 
     /** False if the account has more open orders than a new tail can copy. */
-    boolean canServe(final long accountId)
+    public boolean canServe(final long accountId)
     {
         return null != tail && projection.has(accountId) ||
             !AccountsProjection.isOversized(updater.model().account(accountId));
     }
 
     /** The last event that the tail has read, or 0. */
-    long eventSeq()
+    public long eventSeq()
     {
         return null == tail ? 0 : projection.eventSeq();
     }
@@ -83,7 +83,7 @@ final class OrderPrefetcher implements AutoCloseable
      *
      * @param waiting supplies all accounts that wait, with this one first.
      */
-    void require(final long accountId, final Supplier<LongStream> waiting, final long nowNs)
+    public void require(final long accountId, final Supplier<LongStream> waiting, final long nowNs)
     {
         usedNs = nowNs;
         if (null != tail && projection.has(accountId) || !updater.model().isAtCommandBoundary() ||
@@ -111,7 +111,7 @@ final class OrderPrefetcher implements AutoCloseable
         }
     }
 
-    int poll(final long nowNs, final int eventLimit)
+    public int poll(final long nowNs, final int eventLimit)
     {
         if (null != tail && (nowNs - usedNs > LINGER_NS || null != updater.fault()))
         {

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
  * A tail that is opened again at its last event when it fails, for a backfill whose end would delete the stored
  * reports. It gives up if the handler fails, if the events are gone for good, or after ten minutes without an event.
  */
-final class RetryingEventFeed implements EventFeed, EventHandler
+public final class RetryingEventFeed implements EventFeed, EventHandler
 {
     static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
 
@@ -35,7 +35,7 @@ final class RetryingEventFeed implements EventFeed, EventHandler
     private long firstFailureNs;
     private long retryNs;
 
-    RetryingEventFeed(
+    public RetryingEventFeed(
         final BiFunction<Checkpoint, EventHandler, EventFeed> tails,
         final Checkpoint start,
         final EventHandler handler,

@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.lockstep.gateway.api.order.PublicIdLookup;
 import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.Caller;
-import io.lockstep.gateway.cluster.ModelObserver;
+import io.lockstep.gateway.follow.ModelObserver;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.idle.WakeupGroup;

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.report;
 
 import io.lockstep.client.event.EventView;
-import io.lockstep.gateway.cluster.EventRecorder;
+import io.lockstep.gateway.follow.EventRecorder;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.file.ModelSerializer;
 import io.lockstep.gateway.model.history.AccountTrade;

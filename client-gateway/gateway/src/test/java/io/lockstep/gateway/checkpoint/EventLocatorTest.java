@@ -1,10 +1,10 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.PrincipalKey;
-import io.lockstep.gateway.cluster.BackfillWindow.Start;
-import io.lockstep.gateway.cluster.EventLocator.Probe;
+import io.lockstep.gateway.checkpoint.BackfillWindow.Start;
+import io.lockstep.gateway.checkpoint.EventLocator.Probe;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.archive.EventArchive;

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.lockstep.gateway.model.ModelText;
 import io.lockstep.gateway.model.ReadModel;

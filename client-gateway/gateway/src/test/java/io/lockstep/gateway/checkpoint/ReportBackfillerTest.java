@@ -1,6 +1,10 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.aeron.exceptions.AeronException;
+import io.lockstep.gateway.cluster.BusyFlow;
+import io.lockstep.gateway.cluster.ListedEvents;
+import io.lockstep.gateway.follow.EventRecorder;
+import io.lockstep.gateway.follow.ModelUpdater;
 import io.lockstep.gateway.model.AccountView;
 import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.gateway.report.ReportRecorder;

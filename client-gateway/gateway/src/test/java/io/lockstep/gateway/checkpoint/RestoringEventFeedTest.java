@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.checkpoint;
 
 import io.aeron.exceptions.AeronException;
 import io.lockstep.client.Checkpoint;
@@ -6,6 +6,9 @@ import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
+import io.lockstep.gateway.follow.EventFeed;
+import io.lockstep.gateway.follow.EventRecorder;
+import io.lockstep.gateway.follow.ModelUpdater;
 import io.lockstep.gateway.model.HeapEstimator;
 import io.lockstep.gateway.model.ModelText;
 import io.lockstep.gateway.model.ModelWriter;

@@ -5,6 +5,7 @@ import io.lockstep.client.EventHandler;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.RequestKey;
 import io.lockstep.gateway.cluster.ClusterCommand.NewOrder;
+import io.lockstep.gateway.follow.EventFeed;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;

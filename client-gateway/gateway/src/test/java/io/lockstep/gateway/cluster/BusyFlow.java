@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** The core's events for orders of random accounts in four markets. A fifth rest and are cancelled; the rest trade. */
-final class BusyFlow
+public final class BusyFlow
 {
     private static final int MARKETS = 4;
     private static final long MIDDLE_PRICE = 10_000;
@@ -41,7 +41,7 @@ final class BusyFlow
         this.accountCount = accountCount;
     }
 
-    static List<byte[]> events(final int accountCount, final int orderCount)
+    public static List<byte[]> events(final int accountCount, final int orderCount)
     {
         final BusyFlow flow = new BusyFlow(accountCount);
         flow.setUp();

@@ -4,6 +4,7 @@ import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
 import io.lockstep.gateway.error.ApiException;
+import io.lockstep.gateway.follow.EventFeed;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.sbe.common.Side;

@@ -4,6 +4,7 @@ import io.lockstep.client.ExchangeCommands;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
 import io.lockstep.gateway.cluster.Outcome.Kind;
+import io.lockstep.gateway.follow.ModelObserver;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.client.ExecutionReportEncoder;

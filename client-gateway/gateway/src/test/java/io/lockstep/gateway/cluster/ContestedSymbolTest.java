@@ -6,6 +6,8 @@ import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.core.types.Code16;
 import io.lockstep.core.types.InstrumentStatus;
+import io.lockstep.gateway.checkpoint.ModelLoader;
+import io.lockstep.gateway.checkpoint.ModelStartPoint;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.service.SteppedExchange;

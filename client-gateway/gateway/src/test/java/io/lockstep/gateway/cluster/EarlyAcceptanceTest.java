@@ -1,5 +1,6 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.gateway.follow.ModelObserver;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.projection.ReferenceData;
 import io.lockstep.sbe.common.ExecType;

@@ -1,6 +1,8 @@
 package io.lockstep.gateway.cluster;
 
 import com.sun.management.ThreadMXBean;
+import io.lockstep.gateway.follow.EventRecorder;
+import io.lockstep.gateway.follow.ModelUpdater;
 import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.report.ReplayServer;
 import io.lockstep.gateway.report.ReportRecorder;

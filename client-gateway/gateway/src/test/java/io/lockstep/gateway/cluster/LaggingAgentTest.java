@@ -1,5 +1,6 @@
 package io.lockstep.gateway.cluster;
 
+import io.lockstep.gateway.follow.EventFeed;
 import io.lockstep.gateway.security.ApiKeyStore;
 import io.lockstep.gateway.security.KeyReplica;
 import org.junit.jupiter.api.Test;

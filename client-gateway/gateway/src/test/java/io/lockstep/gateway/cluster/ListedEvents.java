@@ -2,6 +2,7 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import io.lockstep.gateway.follow.EventFeed;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.sbe.EventStream;
 import org.agrona.DirectBuffer;
@@ -12,7 +13,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A tail over recorded events. */
-final class ListedEvents implements EventFeed
+public final class ListedEvents implements EventFeed
 {
     private final List<? extends DirectBuffer> events;
     private final EventHandler handler;
@@ -20,7 +21,7 @@ final class ListedEvents implements EventFeed
     private int eventSeq;
     private long position;
 
-    ListedEvents(
+    public ListedEvents(
         final List<? extends DirectBuffer> events,
         final Checkpoint checkpoint,
         final EventHandler handler,

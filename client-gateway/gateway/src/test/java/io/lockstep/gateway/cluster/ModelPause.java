@@ -1,6 +1,9 @@
 package io.lockstep.gateway.cluster;
 
 import io.lockstep.gateway.GatewayServer;
+import io.lockstep.gateway.follow.EventFeed;
+import io.lockstep.gateway.follow.KeyPrefetcher;
+import io.lockstep.gateway.follow.ModelUpdater;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 import java.lang.reflect.Proxy;

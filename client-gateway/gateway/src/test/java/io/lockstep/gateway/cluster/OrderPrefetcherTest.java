@@ -2,6 +2,8 @@ package io.lockstep.gateway.cluster;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
+import io.lockstep.gateway.follow.AccountsProjection;
+import io.lockstep.gateway.follow.EventFeed;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.order.MassCancelCollector;
 import io.lockstep.projection.OrderInfo;

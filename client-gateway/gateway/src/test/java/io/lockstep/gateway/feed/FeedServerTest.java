@@ -13,7 +13,7 @@ import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.gateway.TestCertificate;
 import io.lockstep.gateway.api.HttpFixture;
-import io.lockstep.gateway.cluster.SnapshotFetcher;
+import io.lockstep.gateway.checkpoint.SnapshotFetcher;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.metrics.testing.Scraped;

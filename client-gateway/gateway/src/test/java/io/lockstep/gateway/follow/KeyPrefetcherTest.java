@@ -1,8 +1,9 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.gateway.cluster.ListedEvents;
 import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKeys;
 import io.lockstep.sbe.common.MessageHeaderEncoder;

@@ -1,5 +1,6 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
+import io.lockstep.gateway.cluster.BusyFlow;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,10 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.follow;
 
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventHandler;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.gateway.cluster.BusyFlow;
+import io.lockstep.gateway.cluster.ListedEvents;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.lockstep.gateway.report;
 
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
-import io.lockstep.gateway.cluster.EventRecorder;
+import io.lockstep.gateway.follow.EventRecorder;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.report.ChangeReport;
 import io.lockstep.sbe.FeatureLevel;

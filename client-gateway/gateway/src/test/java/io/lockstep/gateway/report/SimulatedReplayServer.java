@@ -1,7 +1,7 @@
 package io.lockstep.gateway.report;
 
 import io.aeron.cluster.client.AeronCluster;
-import io.lockstep.gateway.cluster.EventRecorder;
+import io.lockstep.gateway.follow.EventRecorder;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
 

@@ -1,6 +1,9 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.cluster.keys;
 
+import io.lockstep.gateway.cluster.AsyncClusterClient;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;
+import io.lockstep.gateway.cluster.ClusterStatus;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.restore.DurableFiles;

@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.cluster.keys;
 
 import io.lockstep.client.ApiKeyRequest;
 import io.lockstep.gateway.cluster.ClusterCommand.PlainCommand;

@@ -1,5 +1,9 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.cluster.keys;
 
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.Caller;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.security.ApiKey;
 import io.lockstep.gateway.security.ApiKeyStore;

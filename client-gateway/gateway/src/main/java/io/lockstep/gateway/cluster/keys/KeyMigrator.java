@@ -1,5 +1,9 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.cluster.keys;
 
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterStatus;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.gateway.model.keys.KeyDigest;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.security.ApiKey;

@@ -1,10 +1,13 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.cluster.keys;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.Checkpoint;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.PrincipalKey;
 import io.lockstep.client.event.EventView;
+import io.lockstep.gateway.checkpoint.SnapshotFetcher;
+import io.lockstep.gateway.cluster.ClusterConnection;
+import io.lockstep.gateway.cluster.ImportHistoryReader;
 import io.lockstep.gateway.model.SnapshotModelBuilder;
 import io.lockstep.gateway.model.keys.SealedKey;
 import io.lockstep.gateway.model.keys.SealedKeys;

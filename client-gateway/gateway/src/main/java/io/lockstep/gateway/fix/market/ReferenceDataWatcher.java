@@ -1,6 +1,6 @@
 package io.lockstep.gateway.fix.market;
 
-import io.lockstep.gateway.cluster.ModelObserver;
+import io.lockstep.gateway.follow.ModelObserver;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.projection.ReferenceData;
 

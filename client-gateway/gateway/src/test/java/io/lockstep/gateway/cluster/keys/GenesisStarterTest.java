@@ -1,7 +1,12 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.cluster.keys;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lockstep.gateway.api.FakeCluster;
+import io.lockstep.gateway.cluster.AsyncClusterClient;
+import io.lockstep.gateway.cluster.BridgeProbe;
+import io.lockstep.gateway.cluster.ClusterCommand;
+import io.lockstep.gateway.cluster.ClusterStatus;
+import io.lockstep.gateway.cluster.Outcome;
 import io.lockstep.settings.Defaults;
 import io.lockstep.settings.Endpoint;
 import org.junit.jupiter.api.Test;

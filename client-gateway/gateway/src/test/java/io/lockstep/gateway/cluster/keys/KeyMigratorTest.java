@@ -1,4 +1,4 @@
-package io.lockstep.gateway.cluster;
+package io.lockstep.gateway.cluster.keys;
 
 import io.lockstep.gateway.api.FakeCluster;
 import io.lockstep.gateway.security.ApiKeyStore;
