@@ -1,6 +1,6 @@
 package io.lockstep.deploy.cluster;
 
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.settings.Endpoint;

@@ -3,7 +3,7 @@ package io.lockstep.deploy.cluster;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.parts.GenesisSender;
-import io.lockstep.deploy.parts.NodeStatusClient;
+import io.lockstep.deploy.parts.probe.NodeStatusClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;

@@ -5,7 +5,7 @@ import io.lockstep.deploy.hosts.ClusterPoller;
 import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.Deployment;
 import io.lockstep.deploy.hosts.HostDeployment;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.ShellQuoter;

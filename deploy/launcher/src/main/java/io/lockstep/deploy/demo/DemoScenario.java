@@ -5,7 +5,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.settings.Defaults;
 import io.lockstep.tools.ApiKey;
 

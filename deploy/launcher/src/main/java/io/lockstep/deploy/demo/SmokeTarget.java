@@ -1,7 +1,7 @@
 package io.lockstep.deploy.demo;
 
 import io.lockstep.deploy.cluster.GatewayJsonClient;
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.tools.ApiKey;
 import java.util.Map;
 

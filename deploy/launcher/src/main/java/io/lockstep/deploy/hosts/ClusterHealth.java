@@ -1,7 +1,7 @@
 package io.lockstep.deploy.hosts;
 
-import io.lockstep.deploy.parts.StatusPageClient.Contact;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.StatusPageClient.Contact;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.status.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.StatusPageClient;
-import io.lockstep.deploy.parts.StatusPageClient.Contact;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient.Contact;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.Supervisor;

@@ -1,8 +1,8 @@
 package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.StatusPageClient;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.json.Json;
 import io.lockstep.metrics.UnsafeDefaultsMetric;
 import io.lockstep.sbe.FeatureLevel;

@@ -2,8 +2,8 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.SnapshotRequester;
 import io.lockstep.deploy.parts.StoreConnector;
+import io.lockstep.deploy.parts.probe.SnapshotRequester;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.BlockingClient;
 

@@ -2,7 +2,7 @@ package io.lockstep.deploy.hosts;
 
 import io.lockstep.deploy.hosts.RestoreProcedure.Goal;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.deploy.process.Progress;

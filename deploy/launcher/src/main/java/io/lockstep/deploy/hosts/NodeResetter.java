@@ -1,6 +1,6 @@
 package io.lockstep.deploy.hosts;
 
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.SetAsideFolder;
 import io.lockstep.raft.Leadership;

@@ -1,6 +1,7 @@
 package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.jvm.CdsArchives;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

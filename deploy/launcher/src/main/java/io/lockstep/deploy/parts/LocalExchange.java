@@ -10,6 +10,8 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.Ports;
 import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.parts.jvm.JvmCommandBuilder;
+import io.lockstep.deploy.parts.probe.NodeStatusClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;
@@ -445,7 +447,7 @@ public final class LocalExchange
         return spec;
     }
 
-    /** As in {@link SystemStatus}, a crashed bridge counts by its pid file, and one that was left out has none. */
+    /** As in {@code SystemStatus}, a crashed bridge counts by its pid file, and one that was left out has none. */
     private void listOptionalProcesses(final boolean isStartingBridge)
     {
         ExchangeParts.writeOptionalProcesses(

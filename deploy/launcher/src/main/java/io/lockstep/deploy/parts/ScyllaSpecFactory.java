@@ -3,6 +3,7 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.parts.probe.CqlReadinessProbe;
 import io.lockstep.deploy.process.ProcessSpec;
 
 import java.nio.file.Path;

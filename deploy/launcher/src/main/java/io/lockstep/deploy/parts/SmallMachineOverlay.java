@@ -4,6 +4,7 @@ import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.OwnStores;
 import io.lockstep.deploy.instance.ScyllaLink;
+import io.lockstep.deploy.parts.jvm.JvmCommandBuilder;
 import io.lockstep.settings.Defaults;
 import io.lockstep.settings.PropertiesParser;
 import io.lockstep.tools.roles.ProcessRole;

@@ -1,5 +1,8 @@
 package io.lockstep.deploy.parts;
 
+import io.lockstep.deploy.parts.jvm.CheckoutJarResolver;
+import io.lockstep.deploy.parts.jvm.ClassPathResolver;
+import io.lockstep.deploy.parts.jvm.PackageJarResolver;
 import io.lockstep.deploy.process.CommandFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.lockstep.deploy.parts;
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.OwnStores;
+import io.lockstep.deploy.parts.probe.TcpProbe;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Foreground;

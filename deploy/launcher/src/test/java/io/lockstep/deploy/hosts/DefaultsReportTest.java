@@ -1,6 +1,6 @@
 package io.lockstep.deploy.hosts;
 
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.metrics.MetricList;
 import io.lockstep.metrics.Scrape;
 import io.lockstep.metrics.UnsafeDefaultsMetric;

@@ -7,7 +7,7 @@ import io.lockstep.deploy.cluster.GatewayAddress;
 import io.lockstep.deploy.command.HostRouter;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.ServerIdentity;
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.net.StatusServer;
 import io.lockstep.tools.ApiKey;

@@ -1,7 +1,7 @@
 package io.lockstep.deploy.hosts;
 
 import com.sun.net.httpserver.HttpServer;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

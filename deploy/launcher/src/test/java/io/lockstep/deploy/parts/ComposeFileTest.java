@@ -2,6 +2,7 @@ package io.lockstep.deploy.parts;
 
 import io.lockstep.deploy.instance.Credentials;
 import io.lockstep.deploy.instance.Instance;
+import io.lockstep.deploy.parts.jvm.HeapSizer;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
 import org.junit.jupiter.api.Assumptions;

@@ -7,6 +7,7 @@ import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.ScyllaLink;
 import io.lockstep.deploy.instance.SetUpDefaults;
 import io.lockstep.deploy.instance.StoreLayout;
+import io.lockstep.deploy.parts.jvm.JvmCommandBuilder;
 import io.lockstep.deploy.process.ProcessSpec;
 import io.lockstep.settings.Defaults;
 import io.lockstep.tools.roles.JvmDescription;

@@ -13,7 +13,7 @@ import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.Progress;

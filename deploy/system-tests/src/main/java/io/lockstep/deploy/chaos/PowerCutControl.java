@@ -8,7 +8,7 @@ import io.lockstep.deploy.chaos.fault.ResponseMeter;
 import io.lockstep.deploy.chaos.fault.Workload;
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.tools.ToolException;

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.soak;
 
-import io.lockstep.deploy.parts.TcpProbe;
+import io.lockstep.deploy.parts.probe.TcpProbe;
 import io.lockstep.deploy.process.AbortShutdownHook;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;

@@ -3,7 +3,7 @@ package io.lockstep.deploy.soak;
 import io.lockstep.deploy.chaos.topology.CommandRunner;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.NodeStatusClient;
+import io.lockstep.deploy.parts.probe.NodeStatusClient;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.util.StoppableLoop;

@@ -8,7 +8,7 @@ import io.lockstep.deploy.hosts.ClusterProcess;
 import io.lockstep.deploy.hosts.DefaultsReport;
 import io.lockstep.deploy.hosts.Deployment;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;

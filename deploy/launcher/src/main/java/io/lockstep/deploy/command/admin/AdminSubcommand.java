@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.admin;
 
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.json.Json;
 import io.lockstep.tools.ApiKey;
 import picocli.CommandLine.ExitCode;

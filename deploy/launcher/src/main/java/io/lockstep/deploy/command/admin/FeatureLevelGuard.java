@@ -2,7 +2,7 @@ package io.lockstep.deploy.command.admin;
 
 import io.lockstep.deploy.hosts.Release;
 import io.lockstep.deploy.hosts.Role;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.json.Json;
 import io.lockstep.sbe.FeatureLevel;

@@ -2,7 +2,7 @@ package io.lockstep.deploy.command.bots;
 
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.sandbox.Sandbox;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.lockstep.deploy.command.operate;
 
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.SnapshotRequester;
+import io.lockstep.deploy.parts.probe.SnapshotRequester;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

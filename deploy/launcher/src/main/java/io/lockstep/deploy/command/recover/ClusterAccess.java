@@ -9,7 +9,7 @@ import io.lockstep.deploy.hosts.LocalDeployment;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.SourceTree;
 import io.lockstep.deploy.parts.StartGuard;
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.restore.ProcessProperties;

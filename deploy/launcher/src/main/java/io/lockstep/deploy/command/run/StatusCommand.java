@@ -8,7 +8,7 @@ import io.lockstep.deploy.hosts.DefaultsReport;
 import io.lockstep.deploy.hosts.InstalledHost;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.OwnStores;
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.json.Json;
 import io.lockstep.status.NodeStatus;
 import picocli.CommandLine.Command;

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.jvm;
 
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.process.CommandFailure;
@@ -51,7 +51,7 @@ public final class CdsArchives
      * @param cache directory of complete archives.
      * @param fresh directory of the class lists of running JVMs.
      */
-    CdsArchives(final Path cache, final Path fresh)
+    public CdsArchives(final Path cache, final Path fresh)
     {
         this.cache = cache;
         this.fresh = fresh;
@@ -61,7 +61,7 @@ public final class CdsArchives
      * Whether the load average leaves a core free, or {@link #ALWAYS} is set. Dumping a store's archive takes
      * seconds of CPU time.
      */
-    static boolean hasTimeToWrite()
+    public static boolean hasTimeToWrite()
     {
         final OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
         return Boolean.getBoolean(ALWAYS) || machine.getSystemLoadAverage() < machine.getAvailableProcessors();
@@ -71,7 +71,7 @@ public final class CdsArchives
      * Whether this server of a store writes the CDS archive. Replicas share one archive. Only the first replica writes
      * it, and only in runs long enough to benefit, which set {@link #ALWAYS}.
      */
-    static boolean isWrittenBy(final StoreLayout stores, final String store, final int replica)
+    public static boolean isWrittenBy(final StoreLayout stores, final String store, final int replica)
     {
         return stores.isReplicated(store) ? 1 == replica && Boolean.getBoolean(ALWAYS) : hasTimeToWrite();
     }
@@ -141,7 +141,7 @@ public final class CdsArchives
      *
      * @param timeoutMs for all archives. Those that it cuts short are left to a later run.
      */
-    void keep(final Predicate<String> kinds, final long timeoutMs, final Progress progress)
+    public void keep(final Predicate<String> kinds, final long timeoutMs, final Progress progress)
     {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try (var lists = Files.newDirectoryStream(fresh, "*" + SUFFIX + LIST))

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.jvm;
 
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.util.UncheckedIo;
@@ -19,13 +19,13 @@ import java.util.stream.Stream;
  * Resolves class paths in a built checkout: our jars from the target directories, libraries from the local Maven
  * repository. Immutable.
  */
-final class CheckoutJarResolver implements ClassPathResolver
+public final class CheckoutJarResolver implements ClassPathResolver
 {
     private static final String GROUP = "/io/lockstep/";
 
     private final Path root;
 
-    CheckoutJarResolver(final Path root)
+    public CheckoutJarResolver(final Path root)
     {
         this.root = root;
     }

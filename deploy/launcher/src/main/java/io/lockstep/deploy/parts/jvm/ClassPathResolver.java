@@ -1,10 +1,10 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.jvm;
 
 import java.nio.file.Path;
 import java.util.List;
 
 /** Resolves the class path of a module, which is identified by its path in the source tree. */
-interface ClassPathResolver
+public interface ClassPathResolver
 {
     /** The jars of a third-party server that consists of Maven artifacts only. */
     List<Path> ofServer(String module);

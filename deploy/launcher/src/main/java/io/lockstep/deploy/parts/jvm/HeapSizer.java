@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.jvm;
 
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.tools.roles.JvmDescription;
@@ -16,7 +16,7 @@ import static io.lockstep.tools.roles.JvmDescription.GATEWAY_MIN_HEAP_MIB;
 import static io.lockstep.tools.roles.JvmDescription.GATEWAY_SMALL_HEAP;
 
 /** Makes the options for a role's heap and collector from its description, as the package's {@code bin/run} does. */
-final class HeapSizer
+public final class HeapSizer
 {
     private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,6})([mMgG])");
 
@@ -24,7 +24,7 @@ final class HeapSizer
     {
     }
 
-    static List<String> options(final ProcessRole role, final Map<String, String> environment)
+    public static List<String> options(final ProcessRole role, final Map<String, String> environment)
     {
         final JvmDescription jvm = JvmDescription.of(role);
         final String heap = jvm.maxHeapIn(environment);

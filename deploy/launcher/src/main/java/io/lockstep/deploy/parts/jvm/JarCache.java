@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.jvm;
 
 import io.lockstep.restore.DurableFiles;
 import io.lockstep.util.Digests;
@@ -16,14 +16,14 @@ import java.util.List;
  * Copies our jars into a content-addressed cache, so that a build can replace the originals while processes run. Safe
  * for concurrent threads and commands.
  */
-final class JarCache
+public final class JarCache
 {
     private JarCache()
     {
     }
 
     /** Returns the class path with each jar from a {@code target} directory replaced by its cached copy. */
-    static List<Path> copy(final Path cache, final List<Path> classpath)
+    public static List<Path> copy(final Path cache, final List<Path> classpath)
     {
         final List<Path> copies = new ArrayList<>();
         for (final Path jar : classpath)

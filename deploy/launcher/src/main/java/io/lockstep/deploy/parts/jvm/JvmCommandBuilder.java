@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.jvm;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.tools.roles.JvmDescription;
@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
  * Builds a JVM command line with the options common to an instance: exit on OutOfMemoryError, keep all files in the
  * instance directory, and use a fixed locale. Not thread-safe.
  */
-final class JvmCommandBuilder
+public final class JvmCommandBuilder
 {
     /** With this many cores or fewer, one JVM's C2 compiler starves the other processes for minutes. */
-    static final int FEW_CORES = 4;
+    public static final int FEW_CORES = 4;
     static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
     private static final List<String> LIMITED_INLINING =
@@ -32,7 +32,7 @@ final class JvmCommandBuilder
     private String archiveKind;
     private boolean writesArchive;
 
-    JvmCommandBuilder(final Path java, final Instance instance, final String process)
+    public JvmCommandBuilder(final Path java, final Instance instance, final String process)
     {
         this.java = java;
         this.instance = instance;
@@ -51,12 +51,12 @@ final class JvmCommandBuilder
         return Files.isReadable(mode) && !UncheckedIo.get(() -> Files.readAllLines(mode)).get(0).contains("[never]");
     }
 
-    static boolean hasFewCores()
+    public static boolean hasFewCores()
     {
         return Runtime.getRuntime().availableProcessors() <= FEW_CORES;
     }
 
-    JvmCommandBuilder options(final String... more)
+    public JvmCommandBuilder options(final String... more)
     {
         options.addAll(Arrays.asList(more));
         return this;
@@ -66,7 +66,7 @@ final class JvmCommandBuilder
      * On few cores, uses C1 only. This suits processes that do little work per order, where C2 costs more in the first
      * minutes than it saves. Other processes use {@link #lateCompiler}.
      */
-    JvmCommandBuilder quickCompiler()
+    public JvmCommandBuilder quickCompiler()
     {
         return !hasFewCores() ? this : options(C1_ONLY);
     }
@@ -75,7 +75,7 @@ final class JvmCommandBuilder
      * On few cores, raises the C2 thresholds tenfold. C2 then skips start-up code but still compiles the hot path. For
      * processes that do much work per order.
      */
-    JvmCommandBuilder lateCompiler()
+    public JvmCommandBuilder lateCompiler()
     {
         return !hasFewCores() ? this : raiseC2Thresholds(10);
     }
@@ -84,7 +84,7 @@ final class JvmCommandBuilder
      * On few cores, triples the C2 thresholds and limits inlining, which dominates C2's compile time. This suits
      * processes whose large hot paths run as slow profiling code until C2 has compiled them.
      */
-    JvmCommandBuilder frugalCompiler()
+    public JvmCommandBuilder frugalCompiler()
     {
         return !hasFewCores() ? this : raiseC2Thresholds(3).options(LIMITED_INLINING);
     }
@@ -93,7 +93,7 @@ final class JvmCommandBuilder
      * On few cores, limits inlining and keeps C2's thresholds, so that a warm-up leaves no profiling code on the hot
      * path. This suits an exchange without stores, whose first seconds may bring its full load.
      */
-    JvmCommandBuilder earlyCompiler()
+    public JvmCommandBuilder earlyCompiler()
     {
         return !hasFewCores() ? this : options(LIMITED_INLINING);
     }
@@ -111,7 +111,7 @@ final class JvmCommandBuilder
      *
      * @param writes whether this process creates the archive if it is missing.
      */
-    JvmCommandBuilder classesFrom(final CdsArchives from, final String kind, final boolean writes)
+    public JvmCommandBuilder classesFrom(final CdsArchives from, final String kind, final boolean writes)
     {
         archives = from;
         archiveKind = kind;
@@ -119,13 +119,13 @@ final class JvmCommandBuilder
         return this;
     }
 
-    JvmCommandBuilder options(final Collection<String> more)
+    public JvmCommandBuilder options(final Collection<String> more)
     {
         options.addAll(more);
         return this;
     }
 
-    List<String> main(final Collection<Path> classpath, final String mainClass, final String... arguments)
+    public List<String> main(final Collection<Path> classpath, final String mainClass, final String... arguments)
     {
         UncheckedIo.run(() -> Files.createDirectories(instance.tmp()));
         final List<String> command = new ArrayList<>();

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.jvm;
 
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.util.UncheckedIo;
@@ -10,19 +10,19 @@ import java.util.List;
  * Resolves class paths in an unpacked package. {@code classpath/} has one file per module, named after the module's
  * directory, that lists one jar per line relative to the package root. Immutable.
  */
-final class PackageJarResolver implements ClassPathResolver
+public final class PackageJarResolver implements ClassPathResolver
 {
     private static final String CLASSPATHS = "classpath";
 
     private final Path root;
 
-    PackageJarResolver(final Path root)
+    public PackageJarResolver(final Path root)
     {
         this.root = root;
     }
 
     /** A package is recognised by the launcher's class path file. */
-    static boolean isAt(final Path folder)
+    public static boolean isAt(final Path folder)
     {
         return Files.exists(folder.resolve(CLASSPATHS).resolve("launcher"));
     }

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.deploy.process.Readiness;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.net.Socket;
  * Probes a CQL store with an OPTIONS frame and expects SUPPORTED. That costs nine bytes, whereas opening a driver
  * session takes a second.
  */
-record CqlReadinessProbe(String host, int port) implements Readiness
+public record CqlReadinessProbe(String host, int port) implements Readiness
 {
     private static final int TIMEOUT_MS = 1_500;
     private static final byte[] OPTIONS_V4 = {0x04, 0, 0, 0, 0x05, 0, 0, 0, 0};

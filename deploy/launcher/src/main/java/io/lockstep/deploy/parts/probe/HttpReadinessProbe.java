@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.deploy.process.Readiness;
 import io.lockstep.status.BridgeStatus;
@@ -6,7 +6,7 @@ import io.lockstep.status.StandbyStatus;
 import java.util.Map;
 
 /** Probes the {@code /readyz} endpoint of a Lockstep process. */
-record HttpReadinessProbe(String host, int port) implements Readiness
+public record HttpReadinessProbe(String host, int port) implements Readiness
 {
     @Override
     public String reasonNotReady()

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.StoreUser;
@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Probes a broker with a metadata request, because its port accepts connections before it can serve clients. */
-record KafkaReadinessProbe(Instance instance, String host, int port) implements Readiness
+public record KafkaReadinessProbe(Instance instance, String host, int port) implements Readiness
 {
     @Override
     public String reasonNotReady()

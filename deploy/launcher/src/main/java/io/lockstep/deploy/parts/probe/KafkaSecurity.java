@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.StoreUser;
@@ -44,7 +44,7 @@ public final class KafkaSecurity
     }
 
     /** The additional properties of a secured broker. They contain passwords. */
-    static String renderBroker(final Instance instance, final int broker)
+    public static String renderBroker(final Instance instance, final int broker)
     {
         final String password = StoreUser.BROKER.password(instance);
         final StringBuilder users = new StringBuilder();

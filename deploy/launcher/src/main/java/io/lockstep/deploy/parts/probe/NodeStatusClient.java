@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
@@ -45,7 +45,7 @@ public final class NodeStatusClient
     }
 
     /** Whether a leader reports the exchange as closed. */
-    boolean isClosed()
+    public boolean isClosed()
     {
         final NodeStatus leader = ofLeader();
         return leader.hasAnswered() && NodeStatus.Closure.NONE != leader.closure();

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
@@ -105,7 +105,7 @@ public final class SnapshotRequester
         return askable.stream().mapToLong(this::position).min().orElse(NONE);
     }
 
-    static Path triggerFile(final Instance instance, final int node)
+    public static Path triggerFile(final Instance instance, final int node)
     {
         return instance.data(Instance.node(node)).resolve("take-snapshot");
     }

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.status.NodeStatus;
 import io.lockstep.status.StatusPageParser;

@@ -1,9 +1,9 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.instance.StoreLayout;
-import io.lockstep.deploy.parts.StatusPageClient.Contact;
+import io.lockstep.deploy.parts.probe.StatusPageClient.Contact;
 import io.lockstep.deploy.process.Readiness;
 import io.lockstep.deploy.process.Supervisor;
 import io.lockstep.json.Json;

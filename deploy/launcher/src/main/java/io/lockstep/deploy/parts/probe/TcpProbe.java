@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -7,7 +7,7 @@ import java.net.Socket;
 /** Checks whether a TCP port accepts connections. Stateless. */
 public final class TcpProbe
 {
-    static final int REMOTE_TIMEOUT_MS = 5_000;
+    public static final int REMOTE_TIMEOUT_MS = 5_000;
 
     private static final int TIMEOUT_MS = 500;
 
@@ -20,7 +20,7 @@ public final class TcpProbe
         return accepts(host, port, TIMEOUT_MS);
     }
 
-    static boolean accepts(final String host, final int port, final int timeoutMs)
+    public static boolean accepts(final String host, final int port, final int timeoutMs)
     {
         try (Socket socket = new Socket())
         {

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.admin;
 
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.sbe.FeatureLevel;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.lockstep.deploy.command.run;
 
-import io.lockstep.deploy.parts.SystemStatus;
+import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.status.NodeStatus;
 import org.junit.jupiter.api.Test;
 

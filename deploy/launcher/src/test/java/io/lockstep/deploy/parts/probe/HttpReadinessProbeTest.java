@@ -1,6 +1,6 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.deploy.parts.probe;
 
-import io.lockstep.deploy.parts.StatusPageClient.Contact;
+import io.lockstep.deploy.parts.probe.StatusPageClient.Contact;
 import io.lockstep.net.StatusServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package io.lockstep.deploy.chaos.fault;
 
 import io.lockstep.deploy.chaos.topology.Topology;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.process.WaitReporter;

@@ -4,7 +4,7 @@ import io.lockstep.deploy.instance.FixCertificates;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.StatusPageClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;

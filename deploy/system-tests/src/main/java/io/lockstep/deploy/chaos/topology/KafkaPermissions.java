@@ -3,7 +3,7 @@ package io.lockstep.deploy.chaos.topology;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.StoreUser;
-import io.lockstep.deploy.parts.KafkaSecurity;
+import io.lockstep.deploy.parts.probe.KafkaSecurity;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;

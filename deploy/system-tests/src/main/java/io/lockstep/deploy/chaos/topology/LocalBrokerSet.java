@@ -3,7 +3,7 @@ package io.lockstep.deploy.chaos.topology;
 import io.lockstep.deploy.instance.Instance;
 import io.lockstep.deploy.instance.StoreLayout;
 import io.lockstep.deploy.instance.StoreUser;
-import io.lockstep.deploy.parts.KafkaSecurity;
+import io.lockstep.deploy.parts.probe.KafkaSecurity;
 import io.lockstep.deploy.process.CommandFailure;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import io.lockstep.deploy.instance.InstanceSettings;
 import io.lockstep.deploy.instance.PortLayout;
 import io.lockstep.deploy.parts.ExchangeParts;
 import io.lockstep.deploy.parts.LocalExchange;
-import io.lockstep.deploy.parts.SinkControlClient;
 import io.lockstep.deploy.parts.SourceTree;
+import io.lockstep.deploy.parts.probe.SinkControlClient;
 import io.lockstep.deploy.process.LogTail;
 import io.lockstep.util.UncheckedIo;
 

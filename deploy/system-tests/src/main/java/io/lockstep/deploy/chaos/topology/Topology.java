@@ -2,9 +2,9 @@ package io.lockstep.deploy.chaos.topology;
 
 import io.lockstep.deploy.instance.DirectoryTree;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.NodeStatusClient;
-import io.lockstep.deploy.parts.StatusPageClient;
 import io.lockstep.deploy.parts.TextFile;
+import io.lockstep.deploy.parts.probe.NodeStatusClient;
+import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.json.Json;
 import io.lockstep.raft.Leadership;
 import io.lockstep.util.UncheckedIo;
