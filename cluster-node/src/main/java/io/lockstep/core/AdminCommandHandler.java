@@ -56,7 +56,7 @@ final class AdminCommandHandler
         }
         final int cancelled = command.isCancelOrders ?
             bulkCancels.cancelAll(account.accountIndex(), 0, null, CloseReason.ACCOUNT_STATUS) : 0;
-        return isChange || cancelled > 0 ? outcome.withAffectedOrders(cancelled) : outcome.duplicate();
+        return isChange || cancelled > 0 ? outcome.withCancelledOrders(cancelled) : outcome.duplicate();
     }
 
     private static RejectCode check(final AccountUpdate command, final Account account)

@@ -56,7 +56,7 @@ final class BulkCancelHandler
                 code, command.accountId, Quantities.NULL_VALUE, command.instrumentId, 0, NO_REQUEST_ID);
             return outcome.reject(code);
         }
-        return outcome.withAffectedOrders(cancelAll(
+        return outcome.withCancelledOrders(cancelAll(
             accountIndex, command.instrumentId, command.hasSide ? command.side : null, CloseReason.MASS_CANCEL));
     }
 

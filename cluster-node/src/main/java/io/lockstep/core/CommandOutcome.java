@@ -138,16 +138,38 @@ public final class CommandOutcome
         return held;
     }
 
-    CommandOutcome withAffectedOrders(final int count)
+    CommandOutcome withCancelledOrders(final int count)
     {
-        affectedOrders = count;
+        return with(count);
+    }
+
+    CommandOutcome withResumedInstruments(final int count)
+    {
+        return with(count);
+    }
+
+    CommandOutcome withConfirmedHolds(final int count)
+    {
+        return with(count);
+    }
+
+    CommandOutcome withExceededLimit(final int limit)
+    {
+        return with(limit);
+    }
+
+    CommandOutcome withRejectedLevel(final int levelNumber)
+    {
+        return with(levelNumber);
+    }
+
+    private CommandOutcome with(final int value)
+    {
+        affectedOrders = value;
         return this;
     }
 
-    /**
-     * Returns the number of orders that a bulk cancel closed. For an order rejected by a rate or count limit, returns
-     * that limit. For a rejected level of quotes, returns its number, from 1.
-     */
+    /** Returns the one count, limit or level that the command has set. The reply has a single field for all. */
     public int affectedOrders()
     {
         return affectedOrders;

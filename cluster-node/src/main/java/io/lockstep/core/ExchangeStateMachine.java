@@ -373,7 +373,7 @@ public final class ExchangeStateMachine
     {
         final int accountIndex = state.ubs.accountIndex(accountId);
         return begin() && passes(UBSCore.NO_ACCOUNT != accountIndex, RejectCode.UNKNOWN_ACCOUNT, accountId) ?
-            outcome.withAffectedOrders(disconnects.cancelConnection(accountIndex, connectionId)) : outcome;
+            outcome.withCancelledOrders(disconnects.cancelConnection(accountIndex, connectionId)) : outcome;
     }
 
     /** Returns whether a closed session leaves bound orders. If so, {@link #cancelSessionOrders} must follow. */
@@ -384,7 +384,7 @@ public final class ExchangeStateMachine
 
     public CommandOutcome cancelSessionOrders()
     {
-        return outcome.reset().withAffectedOrders(disconnects.cancelCollected());
+        return outcome.reset().withCancelledOrders(disconnects.cancelCollected());
     }
 
     /** Cancels all open orders of an account whose last trading session has closed. Ignores an unknown account. */

@@ -118,7 +118,7 @@ final class InstrumentStatusHandler
                 resumed++;
             }
         }
-        return 0 == resumed ? outcome.duplicate() : outcome.withAffectedOrders(resumed);
+        return 0 == resumed ? outcome.duplicate() : outcome.withResumedInstruments(resumed);
     }
 
     private void change(final Instrument instrument, final InstrumentStatus status)
@@ -131,7 +131,7 @@ final class InstrumentStatusHandler
         auction.uncross(instrument);
         if (InstrumentStatus.DELISTED == status)
         {
-            outcome.withAffectedOrders(bulkCancels.cancelAll(instrument.instrumentId()));
+            outcome.withCancelledOrders(bulkCancels.cancelAll(instrument.instrumentId()));
         }
         engine.triggerReached(instrument);
     }

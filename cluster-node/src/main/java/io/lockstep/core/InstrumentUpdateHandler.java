@@ -77,7 +77,7 @@ final class InstrumentUpdateHandler
         final int openBefore = state.orders.openCount();
         cancelUnfit(instrument, next);
         convert(instrument, next);
-        return outcome.withAffectedOrders(openBefore - state.orders.openCount());
+        return outcome.withCancelledOrders(openBefore - state.orders.openCount());
     }
 
     /** The price need not fit the rules, because a correction may restore that of a trade under earlier ones. */

@@ -217,7 +217,7 @@ final class OrderCommandHandler
         final RejectCode code = state.orderRates.check(account, state.nowNs, count);
         if (RejectCode.NONE != code)
         {
-            outcome.withAffectedOrders(state.orderRates.limit(
+            outcome.withExceededLimit(state.orderRates.limit(
                 account,
                 RejectCode.TOO_MANY_ORDERS_IN_A_DAY == code ? OrderRateLimiter.DAY : OrderRateLimiter.TEN_SECONDS));
         }
@@ -235,7 +235,7 @@ final class OrderCommandHandler
     {
         if (RejectCode.NONE != code)
         {
-            outcome.withAffectedOrders(state.orderCounts.exceededLimit());
+            outcome.withExceededLimit(state.orderCounts.exceededLimit());
         }
         return code;
     }
@@ -531,7 +531,7 @@ final class OrderCommandHandler
         {
             if (target.amendmentCount() >= maxAmendments)
             {
-                outcome.withAffectedOrders(maxAmendments);
+                outcome.withExceededLimit(maxAmendments);
                 return reject(RejectCode.TOO_MANY_AMENDMENTS, command.target);
             }
             state.memory.addToCounters(target, 0, 1);

@@ -109,7 +109,7 @@ final class QuoteHandler
     {
         if (command.levelCount != command.storedCount())
         {
-            outcome.withAffectedOrders(ExchangeLimits.MAX_QUOTE_LEVELS);
+            outcome.withExceededLimit(ExchangeLimits.MAX_QUOTE_LEVELS);
             return RejectCode.TOO_MANY_QUOTE_LEVELS;
         }
         draft.accountIndex = ubs.accountIndex(command.accountId);
@@ -164,7 +164,7 @@ final class QuoteHandler
             final RejectCode code = checkLevel(command, i);
             if (RejectCode.NONE != code)
             {
-                outcome.withAffectedOrders(i + 1);
+                outcome.withRejectedLevel(i + 1);
                 return code;
             }
         }
@@ -260,7 +260,7 @@ final class QuoteHandler
         final int maxOrders = state.orderCounts.limits(OrderCountLimiter.EXCHANGE_WIDE).maxOrders();
         if (0 != maxOrders && owner().openOrderCount() + growth > maxOrders)
         {
-            outcome.withAffectedOrders(maxOrders);
+            outcome.withExceededLimit(maxOrders);
             return RejectCode.TOO_MANY_ORDERS_ON_EXCHANGE;
         }
         return RejectCode.NONE;

@@ -118,7 +118,6 @@ final class SiteHandler
         return outcome;
     }
 
-    /** The outcome counts holds in place of orders. */
     CommandOutcome confirmHolds(final long accountId, final RequestId transferId)
     {
         final PendingWithdrawals withdrawals = state.withdrawals;
@@ -141,7 +140,7 @@ final class SiteHandler
             return outcome.duplicate();
         }
         emit(SiteChange.HOLDS_CONFIRMED, accountId, transferId);
-        return outcome.withAffectedOrders(countBefore - withdrawals.unconfirmedCount());
+        return outcome.withConfirmedHolds(countBefore - withdrawals.unconfirmedCount());
     }
 
     private void emit(final SiteChange change, final long accountId, final RequestId transferId)
