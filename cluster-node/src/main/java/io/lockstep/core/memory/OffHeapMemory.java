@@ -164,13 +164,19 @@ public final class OffHeapMemory
     public void prefetch(final int[] indexes, final int count, final int unitLength)
     {
         final long start = address;
-        final long mask = length - 1;
+        final long blockLength = length;
         int read = 0;
         for (int i = 0; i < count; i++)
         {
-            read += UnsafeApi.getInt(start + ((long)indexes[i] * unitLength & mask));
+            read += UnsafeApi.getInt(start + wrappedOffset(indexes[i], unitLength, blockLength));
         }
         prefetched += read;
+    }
+
+    /** @param blockLength a power of two. */
+    static long wrappedOffset(final int index, final int unitLength, final long blockLength)
+    {
+        return (long)index * unitLength & blockLength - 1;
     }
 
     public void copyTo(final long from, final OffHeapMemory target, final long to, final int bytes)

@@ -2,6 +2,8 @@ package io.lockstep.core.memory;
 
 import io.lockstep.core.types.InvariantViolation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -46,13 +48,11 @@ class OffHeapRecordTest
         }
     }
 
-    /** A read this far outside the block would crash the JVM. */
-    @Test
-    void shouldStayInsideTheMemoryWhenPrefetchingWrongIndexes()
+    @ParameterizedTest
+    @CsvSource({"0, 0", "7, 896", "8, 0", "9, 128", "-1, 896", "2147483647, 896", "-2147483648, 0"})
+    void shouldStayInsideTheMemoryWhenPrefetchingWrongIndexes(final int index, final long offset)
     {
-        memory.putLong(0, 7);
-        memory.prefetch(new int[]{Integer.MIN_VALUE, -1, 0, Integer.MAX_VALUE}, 4, 1 << 30);
-        assertEquals(7, memory.getLong(0));
+        assertEquals(offset, OffHeapMemory.wrappedOffset(index, 128, LENGTH));
     }
 
     @Test

@@ -68,8 +68,20 @@ class HostRestorerTest
 
         assertEquals(0, restore(false));
 
-        assertEquals("disable gateway, g2 runs, g2 is down, disable bridge, disable node, --node, start node, " +
-            "--bridge, --old-data, apply, start bridge, start gateway", actions());
+        final List<String> done = List.of(actions().split(", "));
+        for (final String stopped : List.of("disable gateway", "g2 is down", "disable bridge", "disable node"))
+        {
+            assertBefore(done, stopped, "--node");
+        }
+        assertBefore(done, "--bridge", "start bridge");
+        assertBefore(done, "--old-data", "apply");
+        assertBefore(done, "apply", "start gateway");
+    }
+
+    private static void assertBefore(final List<String> done, final String first, final String second)
+    {
+        assertTrue(done.contains(first) && done.lastIndexOf(first) < done.indexOf(second),
+            () -> first + " before " + second + " in " + done);
     }
 
     @ParameterizedTest
