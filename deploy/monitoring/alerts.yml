@@ -36,7 +36,7 @@ groups:
       severity: critical
     annotations:
       summary: The cluster has no leader, so trading has stopped.
-      description: An election takes a second or two. Either this one is stuck, or no node responds. Check that two nodes are running and can reach each other's UDP ports. If so, stop all three and start them together.
+      description: An election normally takes less than a second. Either this one is stuck, or no node responds. Check that two nodes are running and can reach each other's UDP ports. If so, stop all three and start them together.
       runbook: docs/reference/alerts.md#lockstepnoleader
   - alert: LockstepLeaderChanges
     expr: max(increase(cluster_election_count[15m])) > 3
@@ -45,7 +45,7 @@ groups:
       severity: warning
     annotations:
       summary: The cluster has held {{ $value | printf "%.0f" }} elections in 15 minutes.
-      description: Each election stops trading for a second or two. An election starts when the leader sends no heartbeat for a second. Look for an overloaded machine, a slow disk, long GC pauses or packet loss.
+      description: Each election pauses trading, normally for less than a second. By default an election starts at once when the leader exits, after 300 ms when its host is lost, and after a second when it stalls. Look for an overloaded machine, a slow disk, long GC pauses or packet loss.
       runbook: docs/reference/alerts.md#lockstepleaderchanges
   - alert: LockstepNodeBehind
     expr: scalar(max(lockstep_event_seq)) - lockstep_event_seq > 10000

@@ -35,7 +35,7 @@ alerts:
   for: 15s
   expr: (count(cluster_node_role == 2) or vector(0)) == 0
   summary: The cluster has no leader, so trading has stopped.
-  meaning: An election takes a second or two. Either this one is stuck, or no node responds.
+  meaning: An election normally takes less than a second. Either this one is stuck, or no node responds.
   action: >-
     Check that two nodes are running and can reach each other's UDP ports. If so, stop all three and start them
     together.
@@ -46,7 +46,8 @@ alerts:
   expr: max(increase(cluster_election_count[15m])) > 3
   summary: The cluster has held {{ $value | printf "%.0f" }} elections in 15 minutes.
   meaning: >-
-    Each election stops trading for a second or two. An election starts when the leader sends no heartbeat for a second.
+    Each election pauses trading, normally for less than a second. By default an election starts at once when the
+    leader exits, after 300 ms when its host is lost, and after a second when it stalls.
   action: Look for an overloaded machine, a slow disk, long GC pauses or packet loss.
 
 - name: LockstepNodeBehind
