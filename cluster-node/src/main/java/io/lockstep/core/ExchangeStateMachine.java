@@ -704,10 +704,7 @@ public final class ExchangeStateMachine
         return money.withdrawalState(accountId, transferId);
     }
 
-    /**
-     * Records that the stored result (verdict) of a rejected order or move, or of quotes, was evicted. A resend can no
-     * longer be recognised, so from now on it is rejected as stale. Ignores an unknown account.
-     */
+    /** The verdict of a rejected order or move, or of quotes, was evicted. From now on a resend is stale. */
     public void onVerdictEvicted(final long accountId, final long requestTimeNs)
     {
         final Account account = state.ubs.account(accountId);

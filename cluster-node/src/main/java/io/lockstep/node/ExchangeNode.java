@@ -113,12 +113,12 @@ public final class ExchangeNode implements AutoCloseable
     private volatile boolean hasStartedEmpty;
     private volatile boolean isClosing;
 
-    public interface ServiceFactory
+    interface ServiceFactory
     {
         ClusteredService create(ServiceStatus status, EventFsyncWorker disk, Predicate<Principal> isAdmitted);
     }
 
-    public ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
+    ExchangeNode(final NodeConfiguration configuration, final WakeupGroup wakeupGroup, final ServiceFactory service)
     {
         this(configuration, wakeupGroup, service, ClockSettings.DEFAULT, null);
     }

@@ -37,7 +37,8 @@ public final class ReportAssembler implements ModelListener
     }
 
     /** @param sink must {@linkplain ChangeReport#copy copy} a report that it keeps beyond the call. */
-    public ReportAssembler(final ReadModel model, final LongPredicate isAccountWanted, final Consumer<ChangeReport> sink)
+    public ReportAssembler(
+        final ReadModel model, final LongPredicate isAccountWanted, final Consumer<ChangeReport> sink)
     {
         this.model = model;
         this.isAccountWanted = isAccountWanted;
