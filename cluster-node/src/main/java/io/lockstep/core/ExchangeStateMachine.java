@@ -112,7 +112,7 @@ public final class ExchangeStateMachine
         state.retention.advance(state.nowNs, nowNs, timestampNs, state.featureLevel);
         state.nowNs = nowNs;
         state.transfers.expire(retentionTimeNs());
-        state.orders.advanceTime(nowNs, timestampNs);
+        state.orders.tradedIds().advanceTime(nowNs);
         bulkCancels.expireDue();
         bulkCancels.endCountdowns();
     }

@@ -587,8 +587,8 @@ final class OrderCommandHandler
         target.owner().onOrderForgotten(target.requestTimeNs());
         if (Feature.LATE_CHANGES.isOn(state.featureLevel) && !isAhead(requestTimeNs))
         {
-            // An earlier request that names the new id has meant another order.
-            target.requestTimeNs(Math.max(target.requestTimeNs(), requestTimeNs));
+            // An earlier request that names the new id has meant another order. A move may have the same time.
+            target.requestTimeNs(Math.max(target.requestTimeNs() + 1, requestTimeNs) - 1);
         }
         oldId.set(target.clientOrderId());
         state.orders.rename(target, newId);

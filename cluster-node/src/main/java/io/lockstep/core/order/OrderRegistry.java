@@ -163,16 +163,6 @@ public final class OrderRegistry
         }
     }
 
-    /** @param timestampNs the leader's clock. It is behind cluster time once clocks that were ahead are corrected. */
-    public void advanceTime(final long nowNs, final long timestampNs)
-    {
-        tradedIds.advanceTime(nowNs);
-        if (timestampNs < nowNs - ExchangeLimits.TRADED_ID_MEMORY_NS && tradedIds.isFull())
-        {
-            tradedIds.makeRoom();
-        }
-    }
-
     public void keepsTradedIds(final boolean keepsTradedIds)
     {
         this.keepsTradedIds = keepsTradedIds;

@@ -7,7 +7,7 @@ import io.lockstep.core.types.Invariants;
 /**
  * Remembers the client order ids of evicted orders that have traded, so that a retry with a new request time cannot
  * trade again. An id leaves by its age alone, so no account can shorten the time for another. At the capacity the core
- * rejects new orders instead.
+ * rejects new orders instead, unless cluster time has stood still.
  * <p>
  * An entry is a key: the salted 64-bit hash of the account and the id, whose lowest bit is replaced by a flag. The keys
  * form a queue of pages, so the memory follows the largest size, and not the capacity. A bucket holds the position of
@@ -19,6 +19,8 @@ public final class TradedIdLog
     private static final long NS_PER_S = 1_000_000_000L;
     private static final int RETENTION_S = (int)(ExchangeLimits.TRADED_ID_MEMORY_NS / NS_PER_S);
     private static final int SECOND_MASK = ceilingPowerOfTwo(RETENTION_S + 1) - 1;
+    /** Several times what any machine can trade. */
+    private static final int MAX_KEYS_PER_REAL_SECOND = 8_000_000;
     /** The owner has cancelled the rest of the order, so a command may ask to use its id again. */
     private static final long REUSABLE = 1;
 
@@ -90,6 +92,10 @@ public final class TradedIdLog
         {
             beginSecond(nowNs / NS_PER_S);
         }
+        if (isFull() && hasStandstill())
+        {
+            makeRoom();
+        }
     }
 
     private void beginSecond(final long newSecond)
@@ -104,8 +110,21 @@ public final class TradedIdLog
         secondStartNs = newSecond * NS_PER_S;
     }
 
-    /** Removes the oldest keys until one more fits. None expires while cluster time stands still. */
-    public void makeRoom()
+    /** Returns whether one second has so many keys that cluster time must have stood still in it. */
+    private boolean hasStandstill()
+    {
+        for (final int count : countsBySecond)
+        {
+            if (count > MAX_KEYS_PER_REAL_SECOND)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Removes the oldest keys until one more fits. After a standstill, their seconds understate their age. */
+    private void makeRoom()
     {
         listLatest();
         for (long old = second - RETENTION_S; isFull(); old++)

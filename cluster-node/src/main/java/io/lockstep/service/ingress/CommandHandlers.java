@@ -126,6 +126,7 @@ final class CommandHandlers
 
     void queryReports(final ReportQueryDecoder query)
     {
+        replies.endCommand();
         final Account account = core.balances().account(query.accountId());
         final RejectCode code =
             reportQueries.route(query, null == account ? 0 : account.accountSeq(), events.eventSeq());

@@ -60,9 +60,9 @@ class TradedIdLogTest
     @Test
     void shouldForgetNothingAtItsCapacity()
     {
-        log.advanceTime(SECOND_NS);
         for (int i = 0; i < ExchangeLimits.MAX_TRADED_IDS - 1; i++)
         {
+            log.advanceTime((1 + i / 4_000_000) * SECOND_NS);
             log.add(Hashing64.finish(i));
         }
         assertFalse(log.isFull());
@@ -73,7 +73,7 @@ class TradedIdLogTest
         log.advanceTime((RETENTION_S + 2) * SECOND_NS - 1);
         assertTrue(log.contains(Hashing64.finish(1), false) && log.contains(2, false));
         log.advanceTime((RETENTION_S + 2) * SECOND_NS);
-        assertEquals(0, log.size());
+        assertEquals(ExchangeLimits.MAX_TRADED_IDS + 1 - 4_000_000, log.size());
     }
 
     @Test
@@ -87,13 +87,18 @@ class TradedIdLogTest
             log.add(Hashing64.finish(i));
         }
 
-        log.makeRoom();
+        log.advanceTime(2 * SECOND_NS);
 
         assertEquals(ExchangeLimits.MAX_TRADED_IDS - 1, log.size());
         assertFalse(log.contains(Hashing64.finish(-1), false) || log.contains(Hashing64.finish(1), false));
         assertTrue(log.contains(Hashing64.finish(2), false));
+
+        log.advanceTime(3 * SECOND_NS);
+        log.add(1);
+        log.advanceTime(3 * SECOND_NS);
+        assertFalse(log.isFull(), "once time has moved on");
         log.advanceTime((RETENTION_S + 3) * SECOND_NS);
-        assertEquals(0, log.size());
+        assertEquals(1, log.size());
     }
 
     /** Without one link for all its uses, this takes hours. */
