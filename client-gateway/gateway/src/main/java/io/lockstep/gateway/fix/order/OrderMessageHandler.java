@@ -79,7 +79,7 @@ final class OrderMessageHandler
     private String placedId;
     /** Each call needs an idempotency key of its own. Confined to the event loop. */
     private int callCount;
-    private volatile boolean isResent;
+    private volatile boolean mayRepeatOrder;
 
     /** What the handlers of one session share. */
     record Context(
@@ -170,29 +170,29 @@ final class OrderMessageHandler
             if (isPlain && RejectCode.DUPLICATE_CLIENT_ORDER_ID == error.reject())
             {
                 lookUp(new OrderIdentifier(OrderInfo.NONE, message.required(CL_ORD_ID)), error, (first) ->
-                    rejectDuplicate(error, first.order()));
+                    rejectOrder(error, first.order()));
             }
             else
             {
-                answer(rejects.order(message, error));
+                rejectOrder(error, null);
             }
         });
         return () ->
         {
             placedId = message.required(CL_ORD_ID);
             scheduler.onPlacing(placedId);
-            unlessChainIsOpen(place, this::rejectDuplicate);
+            unlessChainIsOpen(place, this::rejectOrder);
         };
     }
 
-    /** @param first null if only the core still knows the id. */
-    private void rejectDuplicate(final ApiException error, final OrderInfo first)
+    /** @param first the order that has the ClOrdID already, or null if the model knows none. */
+    private void rejectOrder(final ApiException error, final OrderInfo first)
     {
         if (null != first)
         {
             answer(rejects.duplicate(message, error, first, shared.port.referenceData()));
         }
-        else if (isResent)
+        else if (mayRepeatOrder)
         {
             // The first attempt may have traded, so the reply must not say that the order is rejected.
             rejectMessage(error);
@@ -681,7 +681,7 @@ final class OrderMessageHandler
      */
     void checkResent(final Runnable place, final boolean isNew)
     {
-        isResent = true;
+        mayRepeatOrder = !isNew;
         query(null, message.required(CL_ORD_ID), (order) ->
         {
             if (null != order)
