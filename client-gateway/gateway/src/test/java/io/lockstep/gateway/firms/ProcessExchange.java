@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -31,10 +32,10 @@ final class ProcessExchange implements AutoCloseable
     private final Path directory;
     private KeyGateway gateway;
 
-    ProcessExchange(final Path directory)
+    ProcessExchange(final Path directory, final String jvmOptions)
     {
         this.directory = directory;
-        nodes = new NodeProcesses(directory);
+        nodes = new NodeProcesses(directory, List.of("env", "JAVA_TOOL_OPTIONS=" + jvmOptions));
     }
 
     void start(final int firmCount) throws IOException

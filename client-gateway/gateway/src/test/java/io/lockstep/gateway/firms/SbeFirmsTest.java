@@ -2,6 +2,7 @@ package io.lockstep.gateway.firms;
 
 import io.aeron.Aeron;
 import io.lockstep.client.ExchangeClient;
+import io.lockstep.client.NoOpListener;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.client.trading.TradingClient;
 import io.lockstep.sbe.common.Side;
@@ -10,7 +11,6 @@ import io.lockstep.testing.Await;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,12 +51,6 @@ class SbeFirmsTest
     private Path directory;
     private ProcessExchange exchange;
 
-    @BeforeEach
-    void prepare()
-    {
-        exchange = new ProcessExchange(directory);
-    }
-
     @AfterEach
     void stop() throws InterruptedException
     {
@@ -70,6 +64,8 @@ class SbeFirmsTest
     void shouldKeepPositionAndOpenOrders() throws IOException, InterruptedException, ExecutionException
     {
         System.out.println("seed " + SEED);
+        // Each round starts a node, which would spend most of its life in the optimising compiler.
+        exchange = new ProcessExchange(directory, "-XX:TieredStopAtLevel=1");
         exchange.start(0);
         final long beginNs = System.nanoTime();
         final Future<?> neighbour = threads.submit(this::sellAtFullRate);
@@ -79,7 +75,7 @@ class SbeFirmsTest
         {
             final Random random = new Random(SEED);
             final BookkeepingFirm firm = new BookkeepingFirm(client, random);
-            for (int pauses = 0; pauses < PAUSES || !failovers.isDone(); )
+            for (int pauses = 0; !neighbour.isDone() && (pauses < PAUSES || !failovers.isDone()); )
             {
                 firm.step();
                 if (pauses < PAUSES && 0 == random.nextInt(100))
@@ -109,6 +105,7 @@ class SbeFirmsTest
         final long bid = Long.parseLong(BookkeepingFirm.PRICE.replace(".", ""));
         try (ExchangeClient client = ExchangeClient.connect(new ExchangeClient.Context()
             .ingressEndpoints(exchange.cluster.ingressEndpoints())
+            .listener(new NoOpListener())
             .keyFile(exchange.cluster.keyFile(TestPrincipals.TRADER_1001))))
         {
             long sentCount = 0;
@@ -148,6 +145,7 @@ class SbeFirmsTest
     @Test
     void shouldBringEverySessionBackAfterAFailover() throws IOException
     {
+        exchange = new ProcessExchange(directory, "");
         exchange.start(SESSIONS);
         printMemory("without sessions");
         try (Aeron aeron = Aeron.connect(
