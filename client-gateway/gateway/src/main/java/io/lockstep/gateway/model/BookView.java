@@ -57,7 +57,7 @@ public final class BookView
     private long restoredEventSeq;
     /** The instrument's reference price at its creation; 0 for none. */
     private long openingPrice;
-    /** The last price as the last change of the market has stated it; 0 if there was a trade since. */
+    /** The reference price that the latest change of the market has set. The next trade resets it to 0. */
     private long statedPrice;
     /** Whether an operator has set the price since the last trade. */
     private boolean isPriceSet;
