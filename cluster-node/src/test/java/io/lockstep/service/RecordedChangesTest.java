@@ -101,6 +101,7 @@ class RecordedChangesTest
         {
             final Consumer<ServiceFixture> send = (it) ->
             {
+                it.events.beginCommand(command.timestampNs());
                 command.sendTo(cores.get(it));
                 it.events.endCommand();
             };
