@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Three node processes with the defaults of 0.8, one gateway, and firms that each have an account and a key. */
@@ -26,6 +27,7 @@ final class ProcessExchange implements AutoCloseable
 {
     static final int NODES = 3;
     static final long FIRST_FIRM = 2_000;
+    private static final Pattern SNAPSHOT_POSITION = Pattern.compile("\"snapshotLogPosition\":(\\d+)");
 
     final TestCluster cluster = TestCluster.prepare(NODES);
     final NodeProcesses nodes;
@@ -40,9 +42,8 @@ final class ProcessExchange implements AutoCloseable
 
     void start(final int firmCount) throws IOException
     {
-        // A killed node replays its log from the last snapshot, which would soon take longer than a round.
         cluster.configure(Map.of("defaults", "0.8", "start.creates.cluster", "true", "profile", "durable",
-            "snapshot.interval.minutes", "1", "sessions.max", "" + Math.max(100, firmCount + 30)));
+            "sessions.max", "" + Math.max(100, firmCount + 30)));
         for (long firm = FIRST_FIRM; firm < FIRST_FIRM + firmCount; firm++)
         {
             addKey(firm);
@@ -86,6 +87,22 @@ final class ProcessExchange implements AutoCloseable
     void startNode(final int nodeId) throws IOException
     {
         nodes.start(cluster, nodeId, System.getProperty("java.class.path"));
+    }
+
+    void takeSnapshot()
+    {
+        try (TestClient admin = cluster.connect(TestPrincipals.ADMIN))
+        {
+            final long before = snapshotPosition();
+            Await.until("a snapshot is accepted", admin::requestSnapshot);
+            Await.until("a snapshot on every node", () -> snapshotPosition() > before);
+        }
+    }
+
+    private long snapshotPosition()
+    {
+        return IntStream.range(0, NODES).mapToObj((nodeId) -> SNAPSHOT_POSITION.matcher(nodes.read(nodeId, "/status")))
+            .mapToLong((match) -> match.find() ? Long.parseLong(match.group(1)) : -1).min().orElseThrow();
     }
 
     int awaitLeader()

@@ -130,6 +130,8 @@ class SbeFirmsTest
         int count = 0;
         while (count < FAILOVERS && !isStopping)
         {
+            // A killed node replays its log from the last snapshot, and no node lives until its scheduled one.
+            exchange.takeSnapshot();
             final long before = answeredCount.get();
             Await.until("the neighbour trades", () -> answeredCount.get() > before + 20_000);
             final int leaderId = exchange.awaitLeader();
