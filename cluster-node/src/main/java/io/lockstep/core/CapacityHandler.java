@@ -1,5 +1,6 @@
 package io.lockstep.core;
 
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 
@@ -9,8 +10,6 @@ import static io.lockstep.core.types.Quantities.NULL_VALUE;
 public final class CapacityHandler
 {
     private static final RequestId NO_REQUEST_ID = new RequestId();
-    private static final int MIN_TRANSFERS = 1_000;
-    private static final int MAX_TRANSFERS = 64_000_000;
 
     private final ExchangeState state;
     private final ExchangeStateMachine core;
@@ -29,14 +28,23 @@ public final class CapacityHandler
         this.outcome = outcome;
     }
 
-    /** Limits the settlement lag, above which new orders are rejected. */
-    public CommandOutcome setLagLimit(final int maxLagSeconds)
+    /** @param limitCode see {@link LimitKind}. */
+    public CommandOutcome setLimit(final int limitCode, final long value)
     {
-        if (isChange(SettlementLag.isValidLimit(maxLagSeconds), maxLagSeconds == state.lag.limitSeconds()))
+        final LimitKind kind = LimitKind.find(limitCode);
+        final boolean isValid =
+            null != kind && kind.isKnownAt(state.featureLevel) && kind.isValid(value) && value >= usage(kind);
+        if (isChange(isValid, isValid && value == state.limits.get(kind)))
         {
-            state.lag.limitSeconds(maxLagSeconds);
+            state.limit(kind, value);
         }
         return outcome;
+    }
+
+    /** A limit cannot go below this. Each held withdrawal has a place reserved for its completion. */
+    private int usage(final LimitKind kind)
+    {
+        return LimitKind.TRANSFER_CAPACITY == kind ? state.transfers.size() + state.withdrawals.size() : 0;
     }
 
     /** New orders are rejected while the disks are full. */
@@ -45,18 +53,6 @@ public final class CapacityHandler
         if (isChange(isKnownFlag, isDiskFull == state.isDiskFull))
         {
             state.isDiskFull = isDiskFull;
-        }
-        return outcome;
-    }
-
-    public CommandOutcome setTransferCapacity(final int capacity)
-    {
-        // Each held withdrawal has a place reserved for its completion.
-        final int usedCount = state.transfers.size() + state.withdrawals.size();
-        final boolean isValid = capacity >= Math.max(MIN_TRANSFERS, usedCount) && capacity <= MAX_TRANSFERS;
-        if (isChange(isValid, capacity == state.transfers.capacity()))
-        {
-            state.transfers.capacity(capacity);
         }
         return outcome;
     }

@@ -6,6 +6,8 @@ import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.limit.DeadMansSwitches;
 import io.lockstep.core.limit.FillLimits;
+import io.lockstep.core.limit.LimitKind;
+import io.lockstep.core.limit.LimitTable;
 import io.lockstep.core.limit.OrderCountLimiter;
 import io.lockstep.core.limit.OrderRateLimiter;
 import io.lockstep.core.money.PendingWithdrawals;
@@ -38,6 +40,7 @@ final class ExchangeState
     final OrderRateLimiter orderRates = new OrderRateLimiter();
     final OrderCountLimiter orderCounts = new OrderCountLimiter(memory, lists);
     final FillLimits fillLimits = new FillLimits();
+    final LimitTable limits = new LimitTable();
     final MakerProtectionTable protections = new MakerProtectionTable();
     final SessionRegistry sessions = new SessionRegistry();
     final ApiKeyTable apiKeys = new ApiKeyTable();
@@ -97,6 +100,20 @@ final class ExchangeState
     {
         this.featureLevel = featureLevel;
         orders.keepsTradedIds(Feature.TRADED_IDS.isOn(featureLevel));
+    }
+
+    /** Most rules read their limit from the table. These two keep state that depends on it. */
+    void limit(final LimitKind kind, final long value)
+    {
+        limits.set(kind, value);
+        if (LimitKind.SETTLEMENT_LAG == kind)
+        {
+            lag.limitSeconds((int)value);
+        }
+        else if (LimitKind.TRANSFER_CAPACITY == kind)
+        {
+            transfers.capacity((int)value);
+        }
     }
 
     void begin(final long chainId)

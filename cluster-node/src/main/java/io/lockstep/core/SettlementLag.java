@@ -10,8 +10,6 @@ import io.lockstep.core.types.Invariants;
 public final class SettlementLag
 {
     private static final int NO_LIMIT = 0;
-    private static final int MIN_LIMIT_SECONDS = 120;
-    private static final int MAX_LIMIT_SECONDS = 86_400;
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int SAMPLES_PER_LIMIT = 60;
     /** They span more than twice the limit. */
@@ -26,11 +24,6 @@ public final class SettlementLag
 
     SettlementLag()
     {
-    }
-
-    static boolean isValidLimit(final int seconds)
-    {
-        return NO_LIMIT == seconds || seconds >= MIN_LIMIT_SECONDS && seconds <= MAX_LIMIT_SECONDS;
     }
 
     public int limitSeconds()
@@ -90,10 +83,6 @@ public final class SettlementLag
 
     void visit(final StateVisitor visitor)
     {
-        if (NO_LIMIT != limitSeconds)
-        {
-            visitor.onLagLimit(limitSeconds);
-        }
         for (int i = 0; i < count; i++)
         {
             visitor.onUnsettled(eventSeqs[i], timesNs[i]);

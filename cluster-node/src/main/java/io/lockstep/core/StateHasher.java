@@ -4,6 +4,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ClosureReason;
@@ -214,15 +215,15 @@ final class StateHasher implements StateVisitor
     }
 
     @Override
-    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    public void onLimit(final LimitKind kind, final long value)
     {
-        mix(69).mix(maxTransfers).mix(isDiskFull ? 1 : 0);
+        mix(67).mix(kind.code()).mix(value);
     }
 
     @Override
-    public void onLagLimit(final int maxLagSeconds)
+    public void onDiskFull()
     {
-        mix(67).mix(maxLagSeconds);
+        mix(69);
     }
 
     @Override

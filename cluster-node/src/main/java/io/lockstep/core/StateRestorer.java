@@ -9,6 +9,7 @@ import io.lockstep.core.instrument.InstrumentDefinition;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.limit.FillLimits;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.limit.OrderCountLimiter;
 import io.lockstep.core.money.TransferLog;
 import io.lockstep.core.types.AccountStatus;
@@ -121,15 +122,16 @@ public final class StateRestorer
         state.retention.leapEndNs = endTimeNs;
     }
 
-    public void capacity(final int maxTransfers, final boolean isDiskFull)
+    public void limit(final int limitCode, final long value)
     {
-        state.transfers.capacity(maxTransfers);
-        state.isDiskFull = isDiskFull;
+        final LimitKind kind = LimitKind.find(limitCode);
+        Invariants.require(null != kind && kind.isValid(value), "a limit is known and within its range");
+        state.limit(kind, value);
     }
 
-    public void lagLimit(final int maxLagSeconds)
+    public void diskFull()
     {
-        state.lag.limitSeconds(maxLagSeconds);
+        state.isDiskFull = true;
     }
 
     public void unsettled(final long eventSeq, final long timeNs)

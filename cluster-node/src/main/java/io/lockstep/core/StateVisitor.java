@@ -3,6 +3,7 @@ package io.lockstep.core;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ClosureReason;
@@ -105,13 +106,13 @@ public interface StateVisitor
     /** Called after the site, while a leap of cluster time does not count for the retention of money commands. */
     void onLeap(long lagNs, long endTimeNs);
 
-    /** Called before the transfers, unless both values are the defaults. */
-    void onCapacity(int maxTransfers, boolean isDiskFull);
+    /** Called before the transfers, for each limit that does not have its default. */
+    void onLimit(LimitKind kind, long value);
 
-    /** Called if the settlement lag has a limit. */
-    void onLagLimit(int maxLagSeconds);
+    /** Called after the limits, while the disks are full. */
+    void onDiskFull();
 
-    /** Called after {@link #onLagLimit} for each sample of the unacknowledged events, oldest first. */
+    /** Called under a limit on settlement lag, for each sample of the unacknowledged events, oldest first. */
     void onUnsettled(long eventSeq, long timeNs);
 
     /** Called in id order for each open approval. */

@@ -8,6 +8,7 @@ import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.ReferenceData;
 import io.lockstep.core.limit.DeadMansSwitches;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.limit.OrderRateLimiter;
 import io.lockstep.core.money.PendingWithdrawals;
 import io.lockstep.core.money.TransferLog;
@@ -86,6 +87,7 @@ final class StateWalker
         visitPendingOrders(visitor);
         visitClosedOrders(accounts, visitor);
         state.orders.tradedIds().forEach(tradedIdKeys, visitor::onTradedIds);
+        visitLimits(visitor);
         visitTransfers(visitor);
         visitPendingWithdrawals(visitor);
         visitFees(visitor);
@@ -281,13 +283,25 @@ final class StateWalker
         }
     }
 
+    /** Skips the defaults, so that a new kind changes no state hash until its limit is set. */
+    private void visitLimits(final StateVisitor visitor)
+    {
+        for (final LimitKind kind : LimitKind.values())
+        {
+            if (kind.defaultValue() != state.limits.get(kind))
+            {
+                visitor.onLimit(kind, state.limits.get(kind));
+            }
+        }
+        if (state.isDiskFull)
+        {
+            visitor.onDiskFull();
+        }
+    }
+
     private void visitTransfers(final StateVisitor visitor)
     {
         final TransferLog transfers = state.transfers;
-        if (state.isDiskFull || !transfers.hasDefaultCapacity())
-        {
-            visitor.onCapacity(transfers.capacity(), state.isDiskFull);
-        }
         final RequestId transferId = new RequestId();
         for (int index = 0; index < transfers.size(); index++)
         {

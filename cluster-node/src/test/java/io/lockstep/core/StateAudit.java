@@ -5,6 +5,7 @@ import io.lockstep.core.book.ExpiryQueue;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.money.TransferLog;
 import io.lockstep.core.order.OrderLists;
 import io.lockstep.core.order.OrderState;
@@ -374,15 +375,14 @@ public final class StateAudit implements StateVisitor
     }
 
     @Override
-    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    public void onLimit(final LimitKind kind, final long value)
     {
-        assertTrue(maxTransfers > 0, "transfers have a capacity");
+        assertTrue(kind.isValid(value) && kind.defaultValue() != value, "only a valid, changed limit is visited");
     }
 
     @Override
-    public void onLagLimit(final int maxLagSeconds)
+    public void onDiskFull()
     {
-        assertTrue(maxLagSeconds > 0, "only a limit is visited");
     }
 
     @Override

@@ -92,9 +92,8 @@ class AccessTableTest
         DECIDE_APPROVAL         aGO    aGO     aO        aO
         SET_COMMAND_BAR         aGO    aGO     aO        aO
         SET_MESSAGE_LIMIT       aGO    aGO     aO        aO
-        SET_LAG_LIMIT           aGO    aGO     aO        aO
+        SET_LIMIT               aGO    aGO     aO        aO
         SET_DISK_GUARD          n      n       n         n
-        SET_TRANSFER_CAPACITY   aGO    aGO     aO        aO
         STATE_HASH_REQUEST      aGO    aGO     aGO       aGO
         PUT_API_KEY             gaGO   gaGO    gaGO      gaGO
         REVOKE_API_KEY          gaGO   gaGO    gaGO      gaGO

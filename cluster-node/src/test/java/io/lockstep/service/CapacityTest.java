@@ -1,11 +1,11 @@
 package io.lockstep.service;
 
-import io.lockstep.sbe.TransferCapacity;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
 import io.lockstep.sbe.client.ReplaceOrderEncoder;
 import io.lockstep.sbe.client.SetDiskGuardEncoder;
-import io.lockstep.sbe.client.SetTransferCapacityEncoder;
+import io.lockstep.sbe.client.SetLimitEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -18,6 +18,7 @@ import io.lockstep.testing.TestClient;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
+import static io.lockstep.sbe.LimitKind.TRANSFER_CAPACITY;
 import static io.lockstep.sbe.common.RejectCode.BUSY;
 import static io.lockstep.sbe.common.RejectCode.INVALID_REFERENCE_DATA;
 import static io.lockstep.sbe.common.RejectCode.NONE;
@@ -98,9 +99,9 @@ class CapacityTest
     @Test
     void shouldRememberAsManyTransfersAsIsSet()
     {
-        assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(TransferCapacity.MIN - 1)));
-        assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(TransferCapacity.MAX + 1)));
-        assertEquals(NONE, send(encodeCapacity(TransferCapacity.MIN)));
+        assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(TRANSFER_CAPACITY.min() - 1)));
+        assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(TRANSFER_CAPACITY.max() + 1)));
+        assertEquals(NONE, send(encodeCapacity(TRANSFER_CAPACITY.min())));
         assertEquals(NONE, send(encodeCapacity(2_100)));
         for (int i = service.core.capacities().transferCount(); i < 2_100; i++)
         {
@@ -109,9 +110,18 @@ class CapacityTest
         assertEquals(BUSY, send(service.deposit(1001, 1, 5, "surplus")));
         assertEquals(INVALID_REFERENCE_DATA, send(encodeCapacity(2_099)));
 
-        assertEquals(NONE, send(encodeCapacity(TransferCapacity.MAX)));
+        assertEquals(NONE, send(encodeCapacity(TRANSFER_CAPACITY.max())));
         assertEquals(NONE, send(service.deposit(1001, 1, 5, "more")));
         assertEquals(RejectCode.DUPLICATE_TRANSFER_ID, send(service.deposit(1001, 1, 6, "d2099")));
+    }
+
+    @Test
+    void shouldRejectALimitThatItDoesNotKnow()
+    {
+        for (final int limitCode : new int[] {-1, 0, LimitKind.values().length + 1})
+        {
+            assertEquals(INVALID_REFERENCE_DATA, send(encodeLimit(limitCode, 5_000)));
+        }
     }
 
     @Test
@@ -151,10 +161,15 @@ class CapacityTest
             .correlationId(++lastId).diskFull(isFull).limit();
     }
 
-    private int encodeCapacity(final int count)
+    private int encodeCapacity(final long count)
     {
-        return new SetTransferCapacityEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
-            .correlationId(++lastId).maxTransfers(count).limit();
+        return encodeLimit(TRANSFER_CAPACITY.value(), count);
+    }
+
+    private int encodeLimit(final int limitCode, final long value)
+    {
+        return new SetLimitEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++lastId).limitCode(limitCode).limitValue(value).limit();
     }
 
     private int order(final String id)

@@ -1,8 +1,7 @@
 package io.lockstep.service;
 
-import io.lockstep.sbe.LagLimit;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
-import io.lockstep.sbe.client.SetLagLimitEncoder;
+import io.lockstep.sbe.client.SetLimitEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
+import static io.lockstep.sbe.LimitKind.SETTLEMENT_LAG;
 import static io.lockstep.sbe.common.RejectCode.BUSY;
 import static io.lockstep.sbe.common.RejectCode.NONE;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -99,10 +99,9 @@ class LagLimitTest
     @Test
     void shouldAcceptTheLimitsThatClientsAccept()
     {
-        for (final int seconds : List.of(
-            -1, 0, 1, LagLimit.MIN_SECONDS - 1, LagLimit.MIN_SECONDS, LagLimit.MAX_SECONDS, LagLimit.MAX_SECONDS + 1))
+        for (final int seconds : List.of(-1, 0, 1, 119, 120, 86_400, 86_401))
         {
-            assertEquals(LagLimit.isValid(seconds), NONE == setLimit(seconds), seconds + " s");
+            assertEquals(SETTLEMENT_LAG.isValid(seconds), NONE == setLimit(seconds), seconds + " s");
         }
     }
 
@@ -171,8 +170,8 @@ class LagLimitTest
 
     private int encodeLimit(final int seconds)
     {
-        return new SetLagLimitEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
-            .correlationId(++lastId).maxLagSeconds(seconds).limit();
+        return new SetLimitEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++lastId).limitCode(SETTLEMENT_LAG.value()).limitValue(seconds).limit();
     }
 
     private RejectCode order()

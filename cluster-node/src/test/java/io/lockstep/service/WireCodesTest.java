@@ -1,5 +1,6 @@
 package io.lockstep.service;
 
+import io.lockstep.sbe.LimitKind;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -22,6 +23,7 @@ class WireCodesTest
         {io.lockstep.core.types.ContingencyType.class, io.lockstep.sbe.common.ContingencyType.class},
         {io.lockstep.core.types.PegPriceType.class, io.lockstep.sbe.common.PegPriceType.class},
         {io.lockstep.core.types.InstrumentStatus.class, io.lockstep.sbe.common.InstrumentStatus.class},
+        {io.lockstep.core.limit.LimitKind.class, LimitKind.class},
         {io.lockstep.core.types.OrderStatus.class, io.lockstep.sbe.common.OrderStatus.class},
         {io.lockstep.core.types.OrderType.class, io.lockstep.sbe.common.OrderType.class},
         {io.lockstep.core.types.RejectCode.class, io.lockstep.sbe.common.RejectCode.class},
@@ -40,6 +42,19 @@ class WireCodesTest
             wire.keySet().removeIf(
                 (name) -> "NULL_VAL".equals(name) || "SBE_UNKNOWN".equals(name) || "NON_REPRESENTABLE".equals(name));
             assertEquals(wire, core, pair[0].getSimpleName());
+        }
+    }
+
+    @Test
+    void shouldAgreeOnTheRangeOfEveryLimit()
+    {
+        for (final LimitKind wire : LimitKind.values())
+        {
+            for (final long value : new long[] {-1, 0, wire.min() - 1, wire.min(), wire.max(), wire.max() + 1})
+            {
+                assertEquals(wire.isValid(value), io.lockstep.core.limit.LimitKind.find(wire.value()).isValid(value),
+                    wire + " " + value);
+            }
         }
     }
 

@@ -3,9 +3,8 @@ package io.lockstep.client;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.FillLimit;
 import io.lockstep.sbe.IdFloor;
-import io.lockstep.sbe.LagLimit;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.MessageLimit;
-import io.lockstep.sbe.TransferCapacity;
 import io.lockstep.sbe.client.ClaimRestoreEncoder;
 import io.lockstep.sbe.client.CloseExchangeEncoder;
 import io.lockstep.sbe.client.ConfirmHoldsEncoder;
@@ -22,13 +21,12 @@ import io.lockstep.sbe.client.SetFeatureLevelEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
-import io.lockstep.sbe.client.SetLagLimitEncoder;
+import io.lockstep.sbe.client.SetLimitEncoder;
 import io.lockstep.sbe.client.SetMessageLimitEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceEncoder;
 import io.lockstep.sbe.client.SetReferencePriceEncoder;
-import io.lockstep.sbe.client.SetTransferCapacityEncoder;
 import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckEncoder;
 import io.lockstep.sbe.client.StateHashRequestEncoder;
@@ -55,8 +53,7 @@ public abstract class ControlCommands extends ApiKeyCommands
     private final SetReferencePriceEncoder setReferencePrice = new SetReferencePriceEncoder();
     private final SetFillLimitEncoder setFillLimit = new SetFillLimitEncoder();
     private final SetMessageLimitEncoder setMessageLimit = new SetMessageLimitEncoder();
-    private final SetLagLimitEncoder setLagLimit = new SetLagLimitEncoder();
-    private final SetTransferCapacityEncoder setTransferCapacity = new SetTransferCapacityEncoder();
+    private final SetLimitEncoder setLimit = new SetLimitEncoder();
     private final CloseExchangeEncoder closeExchange = new CloseExchangeEncoder();
     private final OpenExchangeEncoder openExchange = new OpenExchangeEncoder();
     private final SetApprovalRuleEncoder setApprovalRule = new SetApprovalRuleEncoder();
@@ -217,38 +214,19 @@ public abstract class ControlCommands extends ApiKeyCommands
     }
 
     /**
-     * Has new orders rejected while settlement lags by more than this. Needs feature level 9.
+     * Sets an exchange-wide limit. Needs feature level 9.
      *
-     * @param maxLagSeconds see {@link LagLimit}.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
-    public final long setLagLimit(final int maxLagSeconds)
+    public final long setLimit(final LimitKind kind, final long value)
     {
-        if (!LagLimit.isValid(maxLagSeconds))
+        if (!kind.isValid(value))
         {
-            throw new IllegalArgumentException("maxLagSeconds must be " + LagLimit.RANGE + ": " + maxLagSeconds);
+            throw new IllegalArgumentException(kind.field() + " must be " + kind.range() + ": " + value);
         }
 
-        tracker.begin(setLagLimit).maxLagSeconds(maxLagSeconds);
-        return tracker.sendExclusive(setLagLimit, Conversation.ADMINISTRATION);
-    }
-
-    /**
-     * Sets how many money commands are remembered. Needs feature level 9.
-     *
-     * @param maxTransfers see {@link TransferCapacity}.
-     * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
-     */
-    public final long setTransferCapacity(final int maxTransfers)
-    {
-        if (maxTransfers < TransferCapacity.MIN || maxTransfers > TransferCapacity.MAX)
-        {
-            throw new IllegalArgumentException("maxTransfers must be from " + TransferCapacity.MIN + " to " +
-                TransferCapacity.MAX + ": " + maxTransfers);
-        }
-
-        tracker.begin(setTransferCapacity).maxTransfers(maxTransfers);
-        return tracker.sendExclusive(setTransferCapacity, Conversation.ADMINISTRATION);
+        tracker.begin(setLimit).limitValue(value).limitCode(kind.value());
+        return tracker.sendExclusive(setLimit, Conversation.ADMINISTRATION);
     }
 
     /**

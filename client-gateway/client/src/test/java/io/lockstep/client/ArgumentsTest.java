@@ -1,5 +1,6 @@
 package io.lockstep.client;
 
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.Side;
@@ -86,8 +87,8 @@ class ArgumentsTest
             new Row("instrumentStatus must be given",
                 (c) -> c.createInstrument(instrument().instrumentStatus(InstrumentStatus.NULL_VAL))),
             new Row("eventSeq", (c) -> c.settlementAck(-1, 0)),
-            new Row("maxLagSeconds", (c) -> c.setLagLimit(59)),
-            new Row("maxTransfers", (c) -> c.setTransferCapacity(999)),
+            new Row("maxLagSeconds", (c) -> c.setLimit(LimitKind.SETTLEMENT_LAG, 59)),
+            new Row("maxTransfers", (c) -> c.setLimit(LimitKind.TRANSFER_CAPACITY, 999)),
             new Row("position", (c) -> c.settlementAck(1, -32)))
             .map(this::refusal);
     }

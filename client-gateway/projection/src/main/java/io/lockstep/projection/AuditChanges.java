@@ -1,9 +1,8 @@
 package io.lockstep.projection;
 
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.client.SetDiskGuardDecoder;
-import io.lockstep.sbe.client.SetLagLimitDecoder;
-import io.lockstep.sbe.client.SetTransferCapacityDecoder;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.SiteChange;
 import io.lockstep.sbe.event.ApprovalChangedDecoder;
@@ -98,10 +97,6 @@ public final class AuditChanges
             {
                 return new Change("DiskGuardChanged").with("diskFull", 0 == event.maxQuantity());
             }
-            if (SetTransferCapacityDecoder.TEMPLATE_ID == event.refTemplateId())
-            {
-                return new Change("TransferCapacityChanged").with("maxTransfers", event.maxQuantity());
-            }
             final Instrument market = names.instrument(event.instrumentId());
             return new Change("MakerProtectionChanged")
                 .with("accountId", event.accountId())
@@ -117,11 +112,12 @@ public final class AuditChanges
                 .with("symbol", isEverywhere ? null : names.instrument(event.instrumentId()).symbol())
                 .with("deadline", 0 == event.deadlineNs() ? null : TimeUnit.NANOSECONDS.toMillis(event.deadlineNs()));
         }
-        if (SetLagLimitDecoder.TEMPLATE_ID == event.refTemplateId() &&
-            CommandAttributedDecoder.intervalNsNullValue() != event.intervalNs())
+        if (CommandAttributedDecoder.limitCodeNullValue() != event.limitCode())
         {
-            return new Change("LagLimitChanged")
-                .with("maxLagSeconds", TimeUnit.NANOSECONDS.toSeconds(event.intervalNs()));
+            final LimitKind kind = LimitKind.find(event.limitCode());
+            return null == kind ?
+                new Change("LimitChanged").with("limitCode", event.limitCode()).with("value", event.limitValue()) :
+                new Change(kind.auditEvent()).with(kind.field(), event.limitValue());
         }
         if (CommandAttributedDecoder.messagesPerSecondNullValue() != event.messagesPerSecond())
         {

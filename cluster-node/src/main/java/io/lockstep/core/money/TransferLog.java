@@ -37,7 +37,6 @@ public final class TransferLog
 
     private final HashIndex byTransferId = new HashIndex(4 * RECORDS_PER_PAGE);
     private final RequestId scratchId = new RequestId();
-    private final int defaultMaxSize;
     private final OffHeapMemory memory = new OffHeapMemory(PAGE_LENGTH);
     /** The page table, from ring page to memory page. Paging lets the ring grow without a copy. */
     private int[] pages;
@@ -53,7 +52,6 @@ public final class TransferLog
     public TransferLog(final int maxSize)
     {
         this.maxSize = maxSize;
-        defaultMaxSize = maxSize;
         pages = new int[pageTableLength(maxSize)];
     }
 
@@ -65,11 +63,6 @@ public final class TransferLog
     public int capacity()
     {
         return maxSize;
-    }
-
-    public boolean hasDefaultCapacity()
-    {
-        return defaultMaxSize == maxSize;
     }
 
     /** Only the page table grows. Records take memory when they are added. */

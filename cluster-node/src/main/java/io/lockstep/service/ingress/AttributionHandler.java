@@ -141,7 +141,9 @@ final class AttributionHandler
                 .instrumentId(CommandAttributedEncoder.instrumentIdNullValue())
                 .featureLevel(CommandAttributedEncoder.featureLevelNullValue())
                 .messagesPerSecond(CommandAttributedEncoder.messagesPerSecondNullValue())
-                .keyName("");
+                .keyName("")
+                .limitCode(CommandAttributedEncoder.limitCodeNullValue())
+                .limitValue(CommandAttributedEncoder.limitValueNullValue());
         }
         if (requestedBy.isEmpty())
         {

@@ -3,9 +3,8 @@ package io.lockstep.service.ingress;
 import io.lockstep.core.types.ClosureReason;
 import io.lockstep.core.types.InstrumentStatus;
 import io.lockstep.sbe.FeatureLevel;
-import io.lockstep.sbe.LagLimit;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.MessageLimit;
-import io.lockstep.sbe.TransferCapacity;
 import io.lockstep.sbe.client.AdjustBalanceDecoder;
 import io.lockstep.sbe.client.AmendAndRenameOrderDecoder;
 import io.lockstep.sbe.client.AmendOrderQuantityDecoder;
@@ -75,7 +74,8 @@ import io.lockstep.sbe.client.SetFillLimitDecoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
 import io.lockstep.sbe.client.SetInstrumentStatusDecoder;
 import io.lockstep.sbe.client.SetInstrumentStatusEncoder;
-import io.lockstep.sbe.client.SetLagLimitDecoder;
+import io.lockstep.sbe.client.SetLimitDecoder;
+import io.lockstep.sbe.client.SetLimitEncoder;
 import io.lockstep.sbe.client.SetMakerProtectionDecoder;
 import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetMessageLimitDecoder;
@@ -87,8 +87,6 @@ import io.lockstep.sbe.client.SetOrderRatesEncoder;
 import io.lockstep.sbe.client.SetPayoutFenceDecoder;
 import io.lockstep.sbe.client.SetReferencePriceDecoder;
 import io.lockstep.sbe.client.SetReferencePriceEncoder;
-import io.lockstep.sbe.client.SetTransferCapacityDecoder;
-import io.lockstep.sbe.client.SetTransferCapacityEncoder;
 import io.lockstep.sbe.client.SetTransferRuleDecoder;
 import io.lockstep.sbe.client.SetTransferRuleEncoder;
 import io.lockstep.sbe.client.SettlementAckDecoder;
@@ -401,15 +399,13 @@ public enum CommandKind
     SET_MESSAGE_LIMIT(administration(SetMessageLimitDecoder::new).level(MessageLimit.FEATURE_LEVEL)
         .decoded((in, message) -> in.limiter.set(message, in.settings))
         .sample((script) -> script.begin(new SetMessageLimitEncoder()).messagesPerSecond(1_000).keyName("scratch"))),
-    SET_LAG_LIMIT(administration(SetLagLimitDecoder::new).level(LagLimit.FEATURE_LEVEL)
-        .decoded((in, message) -> in.answer(in.settings.setLagLimit(message)))
-        .blankSample()),
+    SET_LIMIT(administration(SetLimitDecoder::new).level(9)
+        .decoded((in, message) -> in.answer(in.settings.setLimit(message)))
+        .sample((script) -> script.begin(new SetLimitEncoder())
+            .limitCode(LimitKind.TRANSFER_CAPACITY.value()).limitValue(5_000_000))),
     SET_DISK_GUARD(administration(SetDiskGuardDecoder::new).roles(NODE).level(9)
         .decoded((in, message) -> in.answer(in.settings.setDiskGuard(message)))
         .blankSample()),
-    SET_TRANSFER_CAPACITY(administration(SetTransferCapacityDecoder::new).level(TransferCapacity.FEATURE_LEVEL)
-        .decoded((in, message) -> in.answer(in.settings.setTransferCapacity(message)))
-        .sample((script) -> script.begin(new SetTransferCapacityEncoder()).maxTransfers(5_000_000))),
     STATE_HASH_REQUEST(administration(StateHashRequestDecoder::new)
         .deduplicated(NONE)
         .handler(CommandHandlers::takeStateHash)

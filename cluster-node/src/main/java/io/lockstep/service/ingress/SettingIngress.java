@@ -9,12 +9,10 @@ import io.lockstep.sbe.client.CancelAllAfterDecoder;
 import io.lockstep.sbe.client.ClaimRestoreDecoder;
 import io.lockstep.sbe.client.SetDiskGuardDecoder;
 import io.lockstep.sbe.client.SetFeatureLevelDecoder;
-import io.lockstep.sbe.client.SetLagLimitDecoder;
+import io.lockstep.sbe.client.SetLimitDecoder;
 import io.lockstep.sbe.client.SetMakerProtectionDecoder;
-import io.lockstep.sbe.client.SetTransferCapacityDecoder;
 import io.lockstep.sbe.proof.RestoreToken;
 
-import java.util.concurrent.TimeUnit;
 
 /**
  * Records the commands that change state, but have no event of their own. Released consumers stop at a new template, so
@@ -38,7 +36,7 @@ final class SettingIngress
         return switch (decoder.kind())
         {
             case SET_MAKER_PROTECTION, CANCEL_ALL_AFTER, SET_COMMAND_BAR, CLAIM_RESTORE, SET_MESSAGE_LIMIT,
-                SET_LAG_LIMIT, SET_DISK_GUARD, SET_TRANSFER_CAPACITY -> isOn();
+                SET_LIMIT, SET_DISK_GUARD -> isOn();
             case SET_FEATURE_LEVEL ->
                 Feature.RECORDED_SETTINGS.isOn(AdminFields.knownLevel(decoder.read(setFeatureLevel).featureLevel()));
             default -> false;
@@ -80,12 +78,12 @@ final class SettingIngress
         return outcome;
     }
 
-    CommandOutcome setLagLimit(final SetLagLimitDecoder message)
+    CommandOutcome setLimit(final SetLimitDecoder message)
     {
-        final CommandOutcome outcome = core.capacities().setLagLimit(message.maxLagSeconds());
+        final CommandOutcome outcome = core.capacities().setLimit(message.limitCode(), message.limitValue());
         if (isRecorded(outcome))
         {
-            attribution.setting(Quantities.NULL_VALUE).intervalNs(TimeUnit.SECONDS.toNanos(message.maxLagSeconds()));
+            attribution.setting(Quantities.NULL_VALUE).limitCode(message.limitCode()).limitValue(message.limitValue());
         }
         return outcome;
     }
@@ -98,16 +96,6 @@ final class SettingIngress
         if (isRecorded(outcome))
         {
             attribution.setting(Quantities.NULL_VALUE).maxQuantity(isDiskFull ? 0 : 1);
-        }
-        return outcome;
-    }
-
-    CommandOutcome setTransferCapacity(final SetTransferCapacityDecoder message)
-    {
-        final CommandOutcome outcome = core.capacities().setTransferCapacity(message.maxTransfers());
-        if (isRecorded(outcome))
-        {
-            attribution.setting(Quantities.NULL_VALUE).maxQuantity(message.maxTransfers());
         }
         return outcome;
     }

@@ -42,20 +42,20 @@ import io.lockstep.sbe.snapshot.ApprovalRecordDecoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordDecoder;
 import io.lockstep.sbe.snapshot.AssetRecordDecoder;
 import io.lockstep.sbe.snapshot.BalanceRecordDecoder;
-import io.lockstep.sbe.snapshot.CapacityRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordDecoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordDecoder;
 import io.lockstep.sbe.snapshot.CommandBarRecordDecoder;
 import io.lockstep.sbe.snapshot.ControlRecordDecoder;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
+import io.lockstep.sbe.snapshot.DiskGuardRecordDecoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordDecoder;
 import io.lockstep.sbe.snapshot.FeeRecordDecoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordDecoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordDecoder;
-import io.lockstep.sbe.snapshot.LagLimitRecordDecoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordDecoder;
 import io.lockstep.sbe.snapshot.LeapRecordDecoder;
+import io.lockstep.sbe.snapshot.LimitRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.MessageBudgetRecordDecoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordDecoder;
@@ -214,9 +214,8 @@ public final class SnapshotLoader implements FragmentHandler
             case UnconfirmedHoldRecordDecoder.TEMPLATE_ID -> onUnconfirmedHold(buffer, body);
             case SiteRecordDecoder.TEMPLATE_ID -> onSite(buffer, body);
             case LeapRecordDecoder.TEMPLATE_ID -> onLeap(buffer, body);
-            case LagLimitRecordDecoder.TEMPLATE_ID -> restore.lagLimit(new LagLimitRecordDecoder()
-                .wrap(buffer, body, messageHeader.blockLength(), messageHeader.version()).maxLagSeconds());
-            case CapacityRecordDecoder.TEMPLATE_ID -> onCapacity(buffer, body);
+            case LimitRecordDecoder.TEMPLATE_ID -> onLimit(buffer, body);
+            case DiskGuardRecordDecoder.TEMPLATE_ID -> onDiskGuard(buffer, body);
             case UnsettledRecordDecoder.TEMPLATE_ID -> onUnsettled(buffer, body);
             case OrderLimitsRecordDecoder.TEMPLATE_ID -> onOrderLimits(buffer, body);
             case FillLimitRecordDecoder.TEMPLATE_ID -> onFillLimit(buffer, body);
@@ -577,11 +576,21 @@ public final class SnapshotLoader implements FragmentHandler
         restore.unconfirmedHold(record.accountId(), requestId);
     }
 
-    private void onCapacity(final DirectBuffer buffer, final int body)
+    private void onLimit(final DirectBuffer buffer, final int body)
     {
-        final CapacityRecordDecoder record =
-            new CapacityRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
-        restore.capacity(record.maxTransfers(), Bool.TRUE == record.diskFull());
+        final LimitRecordDecoder record =
+            new LimitRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        restore.limit(record.limitCode(), record.limitValue());
+    }
+
+    private void onDiskGuard(final DirectBuffer buffer, final int body)
+    {
+        final DiskGuardRecordDecoder record =
+            new DiskGuardRecordDecoder().wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
+        if (Bool.TRUE == record.diskFull())
+        {
+            restore.diskFull();
+        }
     }
 
     private void onUnsettled(final DirectBuffer buffer, final int body)

@@ -12,6 +12,7 @@ import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.FeeTable;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.instrument.InstrumentDefinition;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ClosureReason;
@@ -44,20 +45,20 @@ import io.lockstep.sbe.snapshot.ApprovalRecordEncoder;
 import io.lockstep.sbe.snapshot.ApprovalRuleRecordEncoder;
 import io.lockstep.sbe.snapshot.AssetRecordEncoder;
 import io.lockstep.sbe.snapshot.BalanceRecordEncoder;
-import io.lockstep.sbe.snapshot.CapacityRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderRecordEncoder;
 import io.lockstep.sbe.snapshot.ClosedOrderStepsRecordEncoder;
 import io.lockstep.sbe.snapshot.CommandBarRecordEncoder;
 import io.lockstep.sbe.snapshot.ControlRecordEncoder;
 import io.lockstep.sbe.snapshot.CountdownRecordEncoder;
+import io.lockstep.sbe.snapshot.DiskGuardRecordEncoder;
 import io.lockstep.sbe.snapshot.FeatureLevelRecordEncoder;
 import io.lockstep.sbe.snapshot.FeeRecordEncoder;
 import io.lockstep.sbe.snapshot.FillLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.HaltedInstrumentRecordEncoder;
 import io.lockstep.sbe.snapshot.InstrumentRecordEncoder;
-import io.lockstep.sbe.snapshot.LagLimitRecordEncoder;
 import io.lockstep.sbe.snapshot.LastPriceRecordEncoder;
 import io.lockstep.sbe.snapshot.LeapRecordEncoder;
+import io.lockstep.sbe.snapshot.LimitRecordEncoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordEncoder;
 import io.lockstep.sbe.snapshot.MessageBudgetRecordEncoder;
 import io.lockstep.sbe.snapshot.OrderExtrasRecordEncoder;
@@ -617,20 +618,19 @@ public final class SnapshotTaker implements StateVisitor
     }
 
     @Override
-    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    public void onLimit(final LimitKind kind, final long value)
     {
-        claim(CapacityRecordEncoder.BLOCK_LENGTH);
-        new CapacityRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
-            .maxTransfers(maxTransfers).diskFull(isDiskFull ? Bool.TRUE : Bool.FALSE);
+        claim(LimitRecordEncoder.BLOCK_LENGTH);
+        new LimitRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
+            .limitValue(value).limitCode(kind.code());
         claim.commit();
     }
 
     @Override
-    public void onLagLimit(final int maxLagSeconds)
+    public void onDiskFull()
     {
-        claim(LagLimitRecordEncoder.BLOCK_LENGTH);
-        new LagLimitRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
-            .maxLagSeconds(maxLagSeconds);
+        claim(DiskGuardRecordEncoder.BLOCK_LENGTH);
+        new DiskGuardRecordEncoder().wrapAndApplyHeader(buffer(), claim.offset(), messageHeader).diskFull(Bool.TRUE);
         claim.commit();
     }
 

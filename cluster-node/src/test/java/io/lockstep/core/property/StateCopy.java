@@ -12,6 +12,7 @@ import io.lockstep.core.book.Order;
 import io.lockstep.core.book.OrderDraft;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ApprovalKind;
@@ -213,15 +214,15 @@ public final class StateCopy implements StateVisitor
     }
 
     @Override
-    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    public void onLimit(final LimitKind kind, final long value)
     {
-        restore.capacity(maxTransfers, isDiskFull);
+        restore.limit(kind.code(), value);
     }
 
     @Override
-    public void onLagLimit(final int maxLagSeconds)
+    public void onDiskFull()
     {
-        restore.lagLimit(maxLagSeconds);
+        restore.diskFull();
     }
 
     @Override

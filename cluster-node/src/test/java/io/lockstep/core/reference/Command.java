@@ -32,7 +32,7 @@ import io.lockstep.sbe.client.HaltTradingEncoder;
 import io.lockstep.sbe.client.ResumeTradingEncoder;
 import io.lockstep.sbe.client.SetFeesEncoder;
 import io.lockstep.sbe.client.SetFillLimitEncoder;
-import io.lockstep.sbe.client.SetLagLimitEncoder;
+import io.lockstep.sbe.client.SetLimitEncoder;
 import io.lockstep.sbe.client.SetMakerProtectionEncoder;
 import io.lockstep.sbe.client.SetOrderLimitsEncoder;
 import io.lockstep.sbe.client.SetOrderRatesEncoder;
@@ -205,8 +205,8 @@ public record Command(long timestampNs, Kind kind, Object content, Sender sender
                 () -> model.counts.setFillLimit(c.instrumentId, c.maxFills)))),
         LAG_LIMIT(form(Integer.class)
             .print((seconds) -> "lag-limit " + seconds)
-            .encode((wire, seconds) -> wire.end(wire.begin(new SetLagLimitEncoder()).maxLagSeconds(seconds)))
-            .core((core, seconds) -> core.capacities().setLagLimit(seconds))
+            .encode((wire, seconds) -> wire.end(wire.begin(new SetLimitEncoder()).limitCode(1).limitValue(seconds)))
+            .core((core, seconds) -> core.capacities().setLimit(1, seconds))
             .model((model, seconds) -> model.administer(Subject.nothing(), () -> model.closure.lag.set(seconds)))),
         SETTLED(form(Progress.class)
             .coreText((target, c) ->

@@ -1,6 +1,7 @@
 package io.lockstep.core.reference;
 
 import io.lockstep.core.StateVisitor;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.types.RejectCode;
 
 import java.util.ArrayList;
@@ -50,12 +51,16 @@ final class ModelLag
         Refused.when(samples.stream().anyMatch((sample) -> nowNs - sample.timeNs > limitNs()), RejectCode.BUSY);
     }
 
-    void show(final StateVisitor visitor)
+    void showLimit(final StateVisitor visitor)
     {
         if (0 != limitSeconds)
         {
-            visitor.onLagLimit(limitSeconds);
+            visitor.onLimit(LimitKind.SETTLEMENT_LAG, limitSeconds);
         }
+    }
+
+    void show(final StateVisitor visitor)
+    {
         samples.forEach((sample) -> visitor.onUnsettled(sample.eventSeq, sample.timeNs));
     }
 

@@ -9,6 +9,7 @@ import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.order.TradedIdLog;
 import io.lockstep.core.types.ApiKeyState;
@@ -210,15 +211,15 @@ final class StateText implements StateVisitor
     }
 
     @Override
-    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    public void onLimit(final LimitKind kind, final long value)
     {
-        add(new Line("CAPACITY").with("transfers", maxTransfers).with("diskFull", isDiskFull ? 1 : 0));
+        add(new Line(kind.name()).with("limit", value));
     }
 
     @Override
-    public void onLagLimit(final int maxLagSeconds)
+    public void onDiskFull()
     {
-        add(new Line("LAG_LIMIT").with("seconds", maxLagSeconds));
+        add(new Line("DISK_FULL"));
     }
 
     @Override
@@ -313,6 +314,11 @@ final class StateText implements StateVisitor
         {
             showMemory(exchange);
         }
+        exchange.closure.lag.showLimit(this);
+        if (hasMemory)
+        {
+            showTransfers(exchange);
+        }
         for (final ModelMoney.Remembered hold : exchange.site.holds())
         {
             final RequestId transferId = new RequestId().set(hold.transferId);
@@ -386,6 +392,10 @@ final class StateText implements StateVisitor
                 new RequestId().set(id.clientOrderId()).hash(id.accountId() ^ Hashing64.finish(exchange.chainId));
             onTradedIds(id.evictedSecond(), new long[]{ TradedIdLog.key(hash, id.isReusable()) }, 1);
         }
+    }
+
+    private void showTransfers(final ReferenceExchange exchange)
+    {
         for (final ModelMoney.Record record : exchange.money.records())
         {
             add(new Line("TRANSFER").with("account", record.accountId()).with("id", record.transferId())

@@ -8,6 +8,7 @@ import io.lockstep.client.InstrumentRequest;
 import io.lockstep.client.InstrumentUpdateRequest;
 import io.lockstep.client.TransferRequest;
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -73,8 +74,9 @@ enum CorrectionAction
     /** Its subject is the key's name. That is URL-encoded, because a principal's id may have a comma. */
     SET_MESSAGE_LIMIT((to, it) -> to.setMessageLimit(
         URLDecoder.decode(it.subject(), StandardCharsets.US_ASCII), it.integer("messagesPerSecond"))),
-    SET_LAG_LIMIT((to, it) -> to.setLagLimit(it.integer("maxLagSeconds"))),
-    SET_TRANSFER_CAPACITY((to, it) -> to.setTransferCapacity(it.integer("maxTransfers"))),
+    /** Its subject is the name of a {@link LimitKind}. */
+    SET_LIMIT((to, it) ->
+        to.setLimit(LimitKind.valueOf(it.subject()), it.number(LimitKind.valueOf(it.subject()).field()))),
     REPEAT_REJECT(CorrectionAction::repeatReject),
     DECLINE_APPROVAL((to, it) -> to.decideApproval(it.number("approvalId"), false)),
     REVOKE_KEY((to, it) -> to.revokeApiKey(

@@ -2,9 +2,8 @@ package io.lockstep.settlement.loss;
 
 import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.client.SetDiskGuardDecoder;
-import io.lockstep.sbe.client.SetLagLimitDecoder;
-import io.lockstep.sbe.client.SetTransferCapacityDecoder;
 import io.lockstep.sbe.common.ApprovalDecoder;
 import io.lockstep.sbe.common.ApprovalKind;
 import io.lockstep.sbe.common.ApprovalStatus;
@@ -32,9 +31,9 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -49,7 +48,7 @@ final class CorrectionPlanner
      */
     private static final List<CorrectionAction> LAST = List.of(CorrectionAction.SET_FEATURE_LEVEL,
         CorrectionAction.SET_MAKER_PROTECTION, CorrectionAction.SET_DEAD_MANS_SWITCH,
-        CorrectionAction.SET_MESSAGE_LIMIT, CorrectionAction.SET_LAG_LIMIT, CorrectionAction.SET_TRANSFER_CAPACITY);
+        CorrectionAction.SET_MESSAGE_LIMIT, CorrectionAction.SET_LIMIT);
 
     private final MarketNames names;
     private final long highestSharedOrderId;
@@ -163,11 +162,6 @@ final class CorrectionPlanner
                 // The leader decides by the disks that the exchange has now.
                 return null;
             }
-            if (SetTransferCapacityDecoder.TEMPLATE_ID == it.refTemplateId())
-            {
-                return correction(
-                    event, CorrectionAction.SET_TRANSFER_CAPACITY, 0, "", "maxTransfers", it.maxQuantity());
-            }
             return correction(event, CorrectionAction.SET_MAKER_PROTECTION, it.accountId(), names.symbol(instrumentId),
                 "instrumentId", instrumentId, "maxQuantity", it.maxQuantity(), "intervalNs", it.intervalNs());
         }
@@ -176,11 +170,11 @@ final class CorrectionPlanner
             return correction(event, CorrectionAction.SET_DEAD_MANS_SWITCH, it.accountId(), names.symbol(instrumentId),
                 "instrumentId", instrumentId, "deadlineNs", it.deadlineNs());
         }
-        if (SetLagLimitDecoder.TEMPLATE_ID == it.refTemplateId() &&
-            CommandAttributedDecoder.intervalNsNullValue() != it.intervalNs())
+        if (CommandAttributedDecoder.limitCodeNullValue() != it.limitCode())
         {
-            return correction(event, CorrectionAction.SET_LAG_LIMIT, 0, "",
-                "maxLagSeconds", TimeUnit.NANOSECONDS.toSeconds(it.intervalNs()));
+            final LimitKind kind = Objects.requireNonNull(
+                LimitKind.find(it.limitCode()), "a later release has set the limit " + it.limitCode());
+            return correction(event, CorrectionAction.SET_LIMIT, 0, kind.name(), kind.field(), it.limitValue());
         }
         if (CommandAttributedDecoder.messagesPerSecondNullValue() != it.messagesPerSecond())
         {

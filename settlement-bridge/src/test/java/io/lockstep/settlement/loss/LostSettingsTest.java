@@ -7,13 +7,14 @@ import io.lockstep.core.command.CancelAllAfter;
 import io.lockstep.core.reference.Command;
 import io.lockstep.core.reference.OracleRun;
 import io.lockstep.sbe.FeatureLevel;
-import io.lockstep.sbe.client.SetLagLimitEncoder;
+import io.lockstep.sbe.LimitKind;
+import io.lockstep.sbe.client.SetLimitEncoder;
 import io.lockstep.sbe.client.SetMessageLimitEncoder;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.snapshot.CountdownRecordDecoder;
-import io.lockstep.sbe.snapshot.LagLimitRecordDecoder;
+import io.lockstep.sbe.snapshot.LimitRecordDecoder;
 import io.lockstep.sbe.snapshot.MakerProtectionRecordDecoder;
 import io.lockstep.sbe.snapshot.MessageBudgetRecordDecoder;
 import io.lockstep.service.SteppedExchange;
@@ -104,10 +105,10 @@ class LostSettingsTest
                 settings.put(
                     "switch " + it.accountId(), Math.round((it.deadlineNs() - restored.nowNs()) / (double)SECOND_NS));
             }
-            else if (LagLimitRecordDecoder.TEMPLATE_ID == header.templateId())
+            else if (LimitRecordDecoder.TEMPLATE_ID == header.templateId())
             {
-                settings.put(
-                    "lag", (long)new LagLimitRecordDecoder().wrapAndApplyHeader(record, 0, header).maxLagSeconds());
+                final LimitRecordDecoder it = new LimitRecordDecoder().wrapAndApplyHeader(record, 0, header);
+                settings.put("limit " + it.limitCode(), it.limitValue());
             }
             else if (MessageBudgetRecordDecoder.TEMPLATE_ID == header.templateId())
             {
@@ -159,17 +160,25 @@ class LostSettingsTest
     }
 
     @Test
-    void shouldRestoreTheLastLagLimit() throws IOException
+    void shouldRestoreTheLastValueOfEachLimit() throws IOException
     {
         setUp(FeatureLevel.LATEST);
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
-        List.of(600, 120, 119).forEach((seconds) -> original.send(buffer, 0, new SetLagLimitEncoder()
-            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).maxLagSeconds(seconds).limit()));
+        final Map<String, Long> expected = new TreeMap<>();
+        for (final LimitKind kind : LimitKind.values())
+        {
+            for (final long value : List.of(kind.max(), kind.min(), kind.max() + 1))
+            {
+                original.send(buffer, 0, new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                    .limitCode(kind.value()).limitValue(value).limit());
+            }
+            expected.put("limit " + kind.value(), kind.min());
+        }
         try (RestoreFixture restore = new RestoreFixture(directory, original, restored, 0))
         {
             assertEquals(List.of(), restore.apply(restore.recordAll()));
 
-            assertEquals(Map.of("lag", 120L), settings());
+            assertEquals(expected, settings());
         }
     }
 

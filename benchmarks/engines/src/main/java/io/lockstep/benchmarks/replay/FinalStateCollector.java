@@ -9,6 +9,7 @@ import io.lockstep.core.StateVisitor;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Asset;
 import io.lockstep.core.instrument.Instrument;
+import io.lockstep.core.limit.LimitKind;
 import io.lockstep.core.order.OrderState;
 import io.lockstep.core.types.ApiKeyState;
 import io.lockstep.core.types.ClosureReason;
@@ -267,12 +268,12 @@ final class FinalStateCollector implements StateVisitor
     }
 
     @Override
-    public void onCapacity(final int maxTransfers, final boolean isDiskFull)
+    public void onLimit(final LimitKind kind, final long value)
     {
     }
 
     @Override
-    public void onLagLimit(final int maxLagSeconds)
+    public void onDiskFull()
     {
     }
 

@@ -13,6 +13,7 @@ import io.lockstep.deploy.parts.probe.NodeStatusClient;
 import io.lockstep.deploy.parts.probe.SinkControlClient;
 import io.lockstep.deploy.parts.probe.SnapshotRequester;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.tools.BlockingClient;
 import org.apache.kafka.clients.admin.Admin;
@@ -187,12 +188,12 @@ final class Causes
     private void lagBehind()
     {
         exchange.kill(Instance.BRIDGE);
-        administer((commands) -> commands.setLagLimit(120));
+        administer((commands) -> commands.setLimit(LimitKind.SETTLEMENT_LAG, 120));
     }
 
     private void catchUp()
     {
-        administer((commands) -> commands.setLagLimit(0));
+        administer((commands) -> commands.setLimit(LimitKind.SETTLEMENT_LAG, 0));
         mend();
     }
 

@@ -23,8 +23,7 @@ import io.lockstep.projection.Asset;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.OrderInfo;
 import io.lockstep.sbe.FillLimit;
-import io.lockstep.sbe.LagLimit;
-import io.lockstep.sbe.TransferCapacity;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.common.AccountStatus;
 import io.lockstep.sbe.common.InstrumentStatus;
 
@@ -64,8 +63,10 @@ public final class AdminChangeResource
         router.signed("POST", "/api/v1/admin/order-rates", Permission.ADMIN, this::setOrderRates);
         router.signed("POST", "/api/v1/admin/order-limits", Permission.ADMIN, this::setOrderLimits);
         router.signed("POST", "/api/v1/admin/fill-limit", Permission.ADMIN, this::setFillLimit);
-        router.signed("POST", "/api/v1/admin/lag-limit", Permission.ADMIN, this::setLagLimit);
-        router.signed("POST", "/api/v1/admin/transfer-capacity", Permission.ADMIN, this::setTransferCapacity);
+        for (final LimitKind kind : LimitKind.values())
+        {
+            router.signed("POST", "/api/v1/admin/" + kind.route(), Permission.ADMIN, (call) -> setLimit(call, kind));
+        }
         router.signed("POST", "/api/v1/admin/balance-adjustments", Permission.ADMIN, this::adjustBalance);
     }
 
@@ -283,29 +284,19 @@ public final class AdminChangeResource
             .thenAccept(call::reply);
     }
 
-    private CompletableFuture<Void> setLagLimit(final HttpCall call)
+    private CompletableFuture<Void> setLimit(final HttpCall call, final LimitKind kind)
     {
-        final int seconds = (int)call.params().mandatoryLong("maxLagSeconds", LagLimit.NONE, LagLimit.MAX_SECONDS);
+        final long lowest = kind.isValid(LimitKind.NONE) ? LimitKind.NONE : kind.min();
+        final long value = call.params().mandatoryLong(kind.field(), lowest, kind.max());
         call.params().requireAllRead();
-        if (!LagLimit.isValid(seconds))
+        if (!kind.isValid(value))
         {
-            throw ApiErrors.invalid("maxLagSeconds", "must be " + LagLimit.RANGE + ", not " + seconds);
+            throw ApiErrors.invalid(kind.field(), "must be " + kind.range() + ", not " + value);
         }
         final PlainCommand command =
-            new PlainCommand("SetLagLimit", OrderInfo.NONE, true, (client) -> client.setLagLimit(seconds));
+            new PlainCommand("SetLimit", OrderInfo.NONE, true, (client) -> client.setLimit(kind, value));
         return cluster.execute(call, call.attributed(command))
-            .thenApply((outcome) -> AdminParams.applied(outcome).field("maxLagSeconds", seconds).endObject())
-            .thenAccept(call::reply);
-    }
-
-    private CompletableFuture<Void> setTransferCapacity(final HttpCall call)
-    {
-        final int count = (int)call.params().mandatoryLong("maxTransfers", TransferCapacity.MIN, TransferCapacity.MAX);
-        call.params().requireAllRead();
-        final PlainCommand command = new PlainCommand(
-            "SetTransferCapacity", OrderInfo.NONE, true, (client) -> client.setTransferCapacity(count));
-        return cluster.execute(call, call.attributed(command))
-            .thenApply((outcome) -> AdminParams.applied(outcome).field("maxTransfers", count).endObject())
+            .thenApply((outcome) -> AdminParams.applied(outcome).field(kind.field(), value).endObject())
             .thenAccept(call::reply);
     }
 
