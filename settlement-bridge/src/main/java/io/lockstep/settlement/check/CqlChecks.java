@@ -7,10 +7,10 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.DdlRunner;
 import io.lockstep.settlement.cql.KeyspaceProvisioner;
-import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.util.HashMap;

@@ -5,6 +5,7 @@ import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.LedgerLegs;
 import io.lockstep.client.event.LegType;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.projection.compact.CompactBuilder;
 import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.projection.compact.CompactLayout;

@@ -4,12 +4,11 @@ import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
-import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
-import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
-import io.lockstep.settings.KeyLine;
+import io.lockstep.cql.CqlSessionFactory;
 import io.lockstep.settings.StoreCredentials;
 import io.lockstep.settlement.sink.ListenerProbe;
 import io.lockstep.settlement.sink.SettlementConfiguration;
@@ -23,7 +22,6 @@ import java.util.Objects;
 public final class CqlSessions
 {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
-    private static final String SPECULATIVE_POLICY = "ConstantSpeculativeExecutionPolicy";
     static final Duration DDL_TIMEOUT = Duration.ofSeconds(30);
 
     private CqlSessions()
@@ -32,56 +30,32 @@ public final class CqlSessions
 
     public static CqlSession open(final SettlementConfiguration configuration)
     {
-        final CqlSessionBuilder builder = CqlSession.builder()
-            .addContactPoints(List.of(configuration.cqlContacts()))
-            .withLocalDatacenter(configuration.cqlDatacenter())
-            .withConfigLoader(DriverConfigLoader.programmaticBuilder()
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, REQUEST_TIMEOUT)
-                .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
-                .withString(DefaultDriverOption.REQUEST_SERIAL_CONSISTENCY, "LOCAL_SERIAL")
-                .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, REQUEST_TIMEOUT)
-                // A starting store answers its first queries slowly, and a timeout restarts the whole handshake.
-                .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, REQUEST_TIMEOUT)
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, REQUEST_TIMEOUT)
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, DDL_TIMEOUT)
-                .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, DDL_TIMEOUT)
-                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_INTERVAL, Duration.ofMillis(50))
-                // A frozen node keeps its connections open. Speculative executions bypass it until heartbeats mark it
-                // down.
-                .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
-                .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 3)
-                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(200))
-                // Preparing on all nodes waits for the slowest. A node that lacks a statement asks for it.
-                .withBoolean(DefaultDriverOption.PREPARE_ON_ALL_NODES, false)
-                .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, Duration.ofSeconds(3))
-                .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, REQUEST_TIMEOUT)
-                // The driver waits this long after each DDL statement. Its default of 1 s would make schema creation
-                // slow.
-                .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(10))
-                .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
-                .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(2))
-                .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)
-                .withInt(DefaultDriverOption.NETTY_ADMIN_SIZE, 1)
-                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
-                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                // Rows carry explicit write timestamps, so the driver's native microsecond clock is not needed.
-                .withBoolean(DefaultDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true)
-                .withBoolean(DefaultDriverOption.REQUEST_WARN_IF_SET_KEYSPACE, false)
-                // Cassandra logs a warning for each batch above 5 KiB. The driver would repeat it, with the rows.
-                .withBoolean(DefaultDriverOption.REQUEST_LOG_WARNINGS, false)
-                .build());
+        final ProgrammaticDriverConfigLoaderBuilder options = CqlSessionFactory
+            .speculativeOptions(REQUEST_TIMEOUT, Duration.ofMillis(200))
+            .withString(DefaultDriverOption.REQUEST_SERIAL_CONSISTENCY, "LOCAL_SERIAL")
+            .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, REQUEST_TIMEOUT)
+            // A starting store answers its first queries slowly, and a timeout restarts the whole handshake.
+            .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, REQUEST_TIMEOUT)
+            .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, REQUEST_TIMEOUT)
+            .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, DDL_TIMEOUT)
+            .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, DDL_TIMEOUT)
+            .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_INTERVAL, Duration.ofMillis(50))
+            // Preparing on all nodes waits for the slowest. A node that lacks a statement asks for it.
+            .withBoolean(DefaultDriverOption.PREPARE_ON_ALL_NODES, false)
+            .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, Duration.ofSeconds(3))
+            .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, REQUEST_TIMEOUT)
+            // The driver waits this long after each DDL statement. Its default of 1 s would make schema creation slow.
+            .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(10))
+            .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
+            .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(2))
+            // Rows carry explicit write timestamps, so the driver's native microsecond clock is not needed.
+            .withBoolean(DefaultDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true)
+            .withBoolean(DefaultDriverOption.REQUEST_WARN_IF_SET_KEYSPACE, false)
+            // Cassandra logs a warning for each batch above 5 KiB. The driver would repeat it, with the rows.
+            .withBoolean(DefaultDriverOption.REQUEST_LOG_WARNINGS, false);
         final StoreCredentials access = configuration.cqlAccess();
-        final KeyLine login = access.login();
-        if (null != login)
-        {
-            builder.withAuthCredentials(login.name(), login.secret());
-        }
-        if (access.isEncrypted())
-        {
-            // Verify certificates against the configured host name or address, not against reverse DNS.
-            builder.withSslEngineFactory(
-                new ProgrammaticSslEngineFactory(access.sslContext(), null, true, false));
-        }
+        final CqlSessionBuilder builder = CqlSessionFactory.secure(CqlSessionFactory.builder(
+            List.of(configuration.cqlContacts()), configuration.cqlDatacenter(), options), access);
         try
         {
             return builder.build();

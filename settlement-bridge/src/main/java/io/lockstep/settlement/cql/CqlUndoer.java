@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.TailHaltedException;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.settlement.sink.EventFeed;
 import io.lockstep.settlement.sink.Fork;

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 
 import java.nio.ByteBuffer;

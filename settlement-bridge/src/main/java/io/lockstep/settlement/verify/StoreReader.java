@@ -9,10 +9,10 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
-import io.lockstep.settlement.cql.PagedRowReader;
 import io.lockstep.settlement.cql.Table;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 

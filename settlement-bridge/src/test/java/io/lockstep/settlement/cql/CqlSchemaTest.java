@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.cql.ScyllaDialect.Release;
 import io.lockstep.settlement.sink.ConfigurationException;

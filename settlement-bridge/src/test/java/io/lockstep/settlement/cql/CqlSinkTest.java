@@ -3,6 +3,7 @@ package io.lockstep.settlement.cql;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.lockstep.client.Checkpoint;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.model.HistoryStore.Dropped;
 import io.lockstep.gateway.model.history.HistoryQuery;

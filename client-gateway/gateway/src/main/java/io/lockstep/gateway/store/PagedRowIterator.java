@@ -3,16 +3,13 @@ package io.lockstep.gateway.store;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.cql.PagedRowReader;
 
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Iterates over the rows of a query, fetching pages on demand. ScyllaDB may send an empty page before the last one,
- * which the driver's synchronous result set mistakes for the end. Not thread-safe.
- */
+/** Iterates over the rows of a query, fetching pages on demand. Not thread-safe. */
 final class PagedRowIterator implements Iterator<Row>
 {
     private AsyncResultSet page;
@@ -23,19 +20,7 @@ final class PagedRowIterator implements Iterator<Row>
      */
     PagedRowIterator(final CompletionStage<AsyncResultSet> firstPage)
     {
-        fetch(firstPage);
-    }
-
-    private void fetch(final CompletionStage<AsyncResultSet> next)
-    {
-        try
-        {
-            page = next.toCompletableFuture().join();
-        }
-        catch (final CompletionException ex)
-        {
-            throw ex.getCause() instanceof RuntimeException cause ? cause : ex;
-        }
+        page = PagedRowReader.await(firstPage);
     }
 
     @Override
@@ -43,10 +28,7 @@ final class PagedRowIterator implements Iterator<Row>
     {
         try
         {
-            while (0 == page.remaining() && page.hasMorePages())
-            {
-                fetch(page.fetchNextPage());
-            }
+            page = PagedRowReader.withRows(page);
             return page.remaining() > 0;
         }
         catch (final DriverException ex)

@@ -2,15 +2,13 @@ package io.lockstep.gateway.store;
 
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
-import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
+import io.lockstep.cql.CqlSessionFactory;
 import io.lockstep.gateway.error.ApiErrors;
-import io.lockstep.settings.KeyLine;
 import io.lockstep.settings.SettingsException;
 import io.lockstep.settings.StoreCredentials;
 import org.slf4j.Logger;
@@ -33,7 +31,6 @@ final class StoreSession implements AutoCloseable
     private static final Logger LOGGER = LoggerFactory.getLogger(StoreSession.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
-    private static final String SPECULATIVE_POLICY = "ConstantSpeculativeExecutionPolicy";
     private static final int PAGE_ROWS = 1_000;
     /** By default, ScyllaDB rejects a query that names more partitions than this. */
     private static final int KEYS_PER_QUERY = 100;
@@ -100,41 +97,19 @@ final class StoreSession implements AutoCloseable
         final List<InetSocketAddress> addresses = contacts.get();
         try
         {
-            final CqlSessionBuilder builder = CqlSession.builder()
-                .addContactPoints(addresses)
-                .withLocalDatacenter(datacenter)
-                .withConfigLoader(DriverConfigLoader.programmaticBuilder()
-                    .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, TIMEOUT)
-                    .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
-                    .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, PAGE_ROWS)
-                    .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
-                    .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, TIMEOUT)
-                    .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, TIMEOUT)
-                    // Heartbeats detect a paused or vanished node, whose connections stay open.
-                    .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, TIMEOUT)
-                    .withString(DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS, SPECULATIVE_POLICY)
-                    .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 3)
-                    // A request runs several queries in turn, and each that meets a slow node waits this long.
-                    .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, Duration.ofMillis(100))
-                    .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, TIMEOUT)
-                    .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
-                    .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)
-                    .withInt(DefaultDriverOption.NETTY_ADMIN_SIZE, 1)
-                    .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
-                    .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
-                    .build());
-            final KeyLine login = access.login();
-            if (null != login)
-            {
-                builder.withAuthCredentials(login.name(), login.secret());
-            }
-            if (access.isEncrypted())
-            {
-                // Verify certificates against the configured host name or address, not against reverse DNS.
-                builder.withSslEngineFactory(
-                    new ProgrammaticSslEngineFactory(access.sslContext(), null, true, false));
-            }
-            session = builder.build();
+            // A request runs several queries in turn, and each that meets a slow node waits for the speculative one.
+            final ProgrammaticDriverConfigLoaderBuilder options = CqlSessionFactory
+                .speculativeOptions(TIMEOUT, Duration.ofMillis(100))
+                .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, PAGE_ROWS)
+                .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
+                .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, TIMEOUT)
+                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, TIMEOUT)
+                // Heartbeats detect a paused or vanished node, whose connections stay open.
+                .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, TIMEOUT)
+                .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, TIMEOUT)
+                .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false);
+            session =
+                CqlSessionFactory.secure(CqlSessionFactory.builder(addresses, datacenter, options), access).build();
             return true;
         }
         catch (final DriverException | SettingsException ex)

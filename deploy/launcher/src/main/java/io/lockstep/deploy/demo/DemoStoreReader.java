@@ -3,8 +3,8 @@ package io.lockstep.deploy.demo;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.deploy.instance.Instance;
-import io.lockstep.deploy.parts.CqlSessions;
 import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.parts.TopicReader;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
@@ -54,7 +54,7 @@ final class DemoStoreReader implements AutoCloseable
     List<Map<String, Object>> rows(final String statement)
     {
         final List<Map<String, Object>> rows = new ArrayList<>();
-        for (final Row row : CqlSessions.rows(CqlSessions.await(session.executeAsync(statement)), ALL))
+        for (final Row row : PagedRowReader.rows(PagedRowReader.await(session.executeAsync(statement)), ALL))
         {
             final Map<String, Object> fields = new LinkedHashMap<>();
             int column = 0;

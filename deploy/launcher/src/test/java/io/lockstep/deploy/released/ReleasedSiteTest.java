@@ -1,6 +1,7 @@
 package io.lockstep.deploy.released;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.deploy.parts.CqlSessions;
 import io.lockstep.deploy.process.Foreground;
 import io.lockstep.json.Json;
@@ -105,7 +106,7 @@ class ReleasedSiteTest extends RecordedRequestsFixture
             {
                 final String columns =
                     ((List<?>)table.getValue()).stream().map(String::valueOf).collect(Collectors.joining(","));
-                final List<String> rows = CqlSessions.rows(CqlSessions.await(
+                final List<String> rows = PagedRowReader.rows(PagedRowReader.await(
                     session.executeAsync("SELECT JSON " + columns + " FROM trading." + table.getKey())), Long.MAX_VALUE)
                     .stream().map((row) -> JsonDigest.text(Json.parse(row.getString(0)))).sorted().toList();
                 answers.compare(table.getKey(),

@@ -6,9 +6,9 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.lockstep.cql.PagedRowReader;
 import io.lockstep.deploy.command.InstanceCommand;
 import io.lockstep.deploy.command.TextTable;
-import io.lockstep.deploy.parts.CqlSessions;
 import io.lockstep.deploy.parts.StoreConnector;
 import io.lockstep.deploy.process.CommandFailure;
 import picocli.CommandLine.Command;
@@ -40,7 +40,7 @@ public final class CqlCommand extends InstanceCommand
         final StoreConnector stores = deployment().stores();
         try (CqlSession session = stores.openCql())
         {
-            print(CqlSessions.await(session.executeAsync(statement)), out());
+            print(PagedRowReader.await(session.executeAsync(statement)), out());
             return 0;
         }
         catch (final AllNodesFailedException ex)
@@ -69,7 +69,7 @@ public final class CqlCommand extends InstanceCommand
         final TextTable table = new TextTable(headings);
         int count = 0;
         boolean more = false;
-        for (final Row row : CqlSessions.rows(first, limit < 0 ? Long.MAX_VALUE : limit + 1L))
+        for (final Row row : PagedRowReader.rows(first, limit < 0 ? Long.MAX_VALUE : limit + 1L))
         {
             if (count == limit)
             {

@@ -1,4 +1,4 @@
-package io.lockstep.deploy.parts;
+package io.lockstep.cql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class CqlSessionsTest
+class PagedRowReaderTest
 {
     private static final List<Integer> PAGE_SIZES = List.of(0, 0, 2, 0, 3, 0);
 
@@ -34,7 +34,7 @@ class CqlSessionsTest
     @Test
     void shouldReadPastEmptyPagesUpToTheLimit()
     {
-        assertEquals(5, CqlSessions.rows(page(0), 100).size());
-        assertEquals(3, CqlSessions.rows(page(0), 3).size());
+        assertEquals(5, PagedRowReader.rows(page(0), 100).size());
+        assertEquals(3, PagedRowReader.rows(page(0), 3).size());
     }
 }

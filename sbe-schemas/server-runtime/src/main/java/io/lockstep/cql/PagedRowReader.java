@@ -1,4 +1,4 @@
-package io.lockstep.settlement.cql;
+package io.lockstep.cql;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
@@ -29,14 +29,37 @@ public final class PagedRowReader
         return one(session.executeAsync(query));
     }
 
-    static Row one(final CompletionStage<AsyncResultSet> firstPage)
+    public static Row one(final CompletionStage<AsyncResultSet> firstPage)
     {
-        AsyncResultSet page = await(firstPage);
+        return withRows(await(firstPage)).one();
+    }
+
+    /** Returns this page or the first later one that has unread rows, or else the last page. */
+    public static AsyncResultSet withRows(final AsyncResultSet current)
+    {
+        AsyncResultSet page = current;
         while (0 == page.remaining() && page.hasMorePages())
         {
             page = await(page.fetchNextPage());
         }
-        return page.one();
+        return page;
+    }
+
+    /** Returns at most this many rows, and fetches no page beyond them. */
+    public static List<Row> rows(final AsyncResultSet first, final long maxRows)
+    {
+        final List<Row> rows = new ArrayList<>();
+        AsyncResultSet page = first;
+        while (rows.size() < maxRows)
+        {
+            page = withRows(page);
+            if (0 == page.remaining())
+            {
+                break;
+            }
+            rows.add(page.one());
+        }
+        return rows;
     }
 
     /** Returns the rows of all pages. Use this only for small results. */
