@@ -9,6 +9,7 @@
   <description>The package as .deb and as container image, without Kafka and Cassandra. Built with -Ppackages</description>
   <properties>
     <unpacked>${project.basedir}/../target/lockstep-${project.version}</unpacked>
+    <unpacked.server>${project.basedir}/../target/lockstep-server-${project.version}</unpacked.server>
     <!-- Any image with bash and Java 17: a name with a registry, or tar:///path/of/an/image.tar -->
     <image.base>eclipse-temurin:17-jre-jammy</image.base>
     <image.name>lockstep:0.8.0</image.name>
@@ -45,46 +46,66 @@
       </plugin>
       <plugin>
         <groupId>org.vafer</groupId><artifactId>jdeb</artifactId>
+        <configuration>
+          <deb>${project.build.directory}/[[name]]_[[version]]_all.deb</deb>
+          <controlDir>${project.basedir}/src/deb/control</controlDir>
+          <attach>false</attach>
+          <!-- For uploads to Debian's own archive. -->
+          <changesEnabled>false</changesEnabled>
+          <dataSet>
+            <data>
+              <type>directory</type><src>${unpacked}/bin</src>
+              <mapper><type>perm</type><prefix>/usr/share/lockstep/bin</prefix><filemode>755</filemode></mapper>
+            </data>
+            <data>
+              <type>link</type><symlink>true</symlink>
+              <linkName>/usr/bin/lockstep</linkName><linkTarget>../share/lockstep/bin/lockstep</linkTarget>
+            </data>
+            <data>
+              <type>directory</type><src>${project.basedir}/src/deb/systemd</src>
+              <mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix><filemode>644</filemode></mapper>
+            </data>
+            <data>
+              <type>directory</type><src>${project.basedir}/src/deb/etc</src><excludes>default</excludes>
+              <mapper><type>perm</type><prefix>/etc/lockstep</prefix><filemode>644</filemode></mapper>
+            </data>
+            <data>
+              <type>file</type><src>${project.basedir}/src/deb/etc/default</src><dst>/etc/default/lockstep</dst>
+              <mapper><type>perm</type><filemode>644</filemode></mapper>
+            </data>
+            <data>
+              <type>directory</type><src>${project.basedir}/src/deb/doc</src>
+              <mapper><type>perm</type><prefix>/usr/share/doc/lockstep</prefix><filemode>644</filemode></mapper>
+            </data>
+          </dataSet>
+        </configuration>
         <executions>
           <execution>
             <id>deb</id>
             <phase>package</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
-              <deb>${project.build.directory}/lockstep_[[version]]_all.deb</deb>
-              <controlDir>${project.basedir}/src/deb/control</controlDir>
-              <attach>false</attach>
-              <!-- For uploads to Debian's own archive. -->
-              <changesEnabled>false</changesEnabled>
-              <dataSet>
+              <name>lockstep</name>
+              <dataSet combine.children="append">
                 <data>
                   <type>directory</type><src>${unpacked}</src>
                   <excludes>bin/**,lib/servers/**,classpath/kafka,classpath/cassandra,README.txt</excludes>
                   <mapper><type>perm</type><prefix>/usr/share/lockstep</prefix><filemode>644</filemode></mapper>
                 </data>
+              </dataSet>
+            </configuration>
+          </execution>
+          <execution>
+            <id>server-deb</id>
+            <phase>package</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <name>lockstep-server</name>
+              <dataSet combine.children="append">
                 <data>
-                  <type>directory</type><src>${unpacked}/bin</src>
-                  <mapper><type>perm</type><prefix>/usr/share/lockstep/bin</prefix><filemode>755</filemode></mapper>
-                </data>
-                <data>
-                  <type>link</type><symlink>true</symlink>
-                  <linkName>/usr/bin/lockstep</linkName><linkTarget>../share/lockstep/bin/lockstep</linkTarget>
-                </data>
-                <data>
-                  <type>directory</type><src>${project.basedir}/src/deb/systemd</src>
-                  <mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix><filemode>644</filemode></mapper>
-                </data>
-                <data>
-                  <type>directory</type><src>${project.basedir}/src/deb/etc</src><excludes>default</excludes>
-                  <mapper><type>perm</type><prefix>/etc/lockstep</prefix><filemode>644</filemode></mapper>
-                </data>
-                <data>
-                  <type>file</type><src>${project.basedir}/src/deb/etc/default</src><dst>/etc/default/lockstep</dst>
-                  <mapper><type>perm</type><filemode>644</filemode></mapper>
-                </data>
-                <data>
-                  <type>directory</type><src>${project.basedir}/src/deb/doc</src>
-                  <mapper><type>perm</type><prefix>/usr/share/doc/lockstep</prefix><filemode>644</filemode></mapper>
+                  <type>directory</type><src>${unpacked.server}</src>
+                  <excludes>bin/**,README.txt</excludes>
+                  <mapper><type>perm</type><prefix>/usr/share/lockstep</prefix><filemode>644</filemode></mapper>
                 </data>
               </dataSet>
             </configuration>

@@ -1,2 +1,2 @@
-/** The tables of the limits and guards on an account's orders. The handlers of the core decide what follows. */
+/** The tables of the exchange's and the accounts' limits. The handlers of the core decide what follows. */
 package io.lockstep.core.limit;

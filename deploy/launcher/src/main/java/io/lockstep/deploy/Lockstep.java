@@ -12,6 +12,7 @@ import io.lockstep.deploy.command.audit.TopicCommand;
 import io.lockstep.deploy.command.audit.VerifyBalanceCommand;
 import io.lockstep.deploy.command.audit.VerifyCommand;
 import io.lockstep.deploy.command.bots.BadDayCommand;
+import io.lockstep.deploy.command.bots.MissingPlayCommand;
 import io.lockstep.deploy.command.bots.PlayCommand;
 import io.lockstep.deploy.command.bots.RunCommand;
 import io.lockstep.deploy.command.measure.BenchCommand;
@@ -100,7 +101,7 @@ public final class Lockstep extends BaseCommand implements Runnable
         final CommandLine lockstep = new CommandLine(new Lockstep());
         if (!ADMIN.equals(name))
         {
-            (named.isEmpty() ? COMMANDS : named).forEach(lockstep::addSubcommand);
+            (named.isEmpty() ? COMMANDS : named).stream().map(Lockstep::asInstalled).forEach(lockstep::addSubcommand);
         }
         if (named.isEmpty())
         {
@@ -116,6 +117,14 @@ public final class Lockstep extends BaseCommand implements Runnable
                 commandLine.getErr().println("lockstep: " + explain(failure));
                 return failure instanceof UsageFailure ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
             });
+    }
+
+    /** The options of play have the simulator's types, so its class cannot be inspected without that jar. */
+    private static Class<?> asInstalled(final Class<?> command)
+    {
+        final boolean isMissing =
+            PlayCommand.class == command && null == Lockstep.class.getResource("/io/lockstep/market/FileReplay.class");
+        return isMissing ? MissingPlayCommand.class : command;
     }
 
     private static String readHelp() throws IOException

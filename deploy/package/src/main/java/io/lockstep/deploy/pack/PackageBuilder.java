@@ -12,11 +12,14 @@ import java.util.stream.Collectors;
 
 /**
  * Builds {@code lockstep-VERSION.tar.gz} from the built modules, with its unpacked directory and its SBOM. The output
- * is reproducible.
+ * is reproducible. The directory {@code lockstep-server-VERSION} has only what a production host runs.
  */
 public final class PackageBuilder
 {
     private static final List<String> SCRIPTS = List.of("lockstep", "java.sh");
+    private static final String SIMULATOR = "client-gateway/market";
+    private static final List<String> PRODUCTION_MODULES =
+        List.of("cluster-node", "client-gateway/gateway", "settlement-bridge", "deploy/launcher");
 
     private PackageBuilder()
     {
@@ -44,6 +47,24 @@ public final class PackageBuilder
         {
             folder.addModule(module, sources.serverClasspath(module), true);
         }
+        final Collection<Library> libraries = addFiles(root, folder, poms);
+        BillOfMaterials.write(libraries, version, time, target.resolve(name + "-sbom.json"));
+        TarGzWriter.write(folder.root(), time, target.resolve(name + ".tar.gz"));
+
+        final PackageAssembler production = new PackageAssembler(target.resolve("lockstep-server-" + version));
+        final Path simulatorJar = sources.processClasspath(SIMULATOR).get(0);
+        for (final String module : PRODUCTION_MODULES)
+        {
+            production.addModule(module,
+                sources.processClasspath(module).stream().filter((jar) -> !simulatorJar.equals(jar)).toList(), false);
+        }
+        addFiles(root, production, poms);
+    }
+
+    /** Adds all that is not a jar, and returns the libraries that it has listed in the licences. */
+    private static Collection<Library> addFiles(final Path root, final PackageAssembler folder, final PomReader poms)
+        throws IOException
+    {
         for (final String script : SCRIPTS)
         {
             folder.addFile(root.resolve("deploy").resolve(script), "bin/" + script);
@@ -54,8 +75,7 @@ public final class PackageBuilder
         final Collection<Library> libraries = folder.jars().entrySet().stream()
             .map((jar) -> poms.describe(jar.getKey(), jar.getValue())).toList();
         LicenceWriter.write(libraries, folder.root().resolve("licences"));
-        BillOfMaterials.write(libraries, version, time, target.resolve(name + "-sbom.json"));
-        TarGzWriter.write(folder.root(), time, target.resolve(name + ".tar.gz"));
+        return libraries;
     }
 
     /** Kafka's and Cassandra's modules have no jar of their own, only a class path. */

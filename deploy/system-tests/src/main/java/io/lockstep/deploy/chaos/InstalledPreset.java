@@ -95,7 +95,7 @@ final class InstalledPreset extends Preset
             return existing("--package", installed.deb());
         }
         final File built = Path.of(System.getProperty("lockstep.home"), "deploy/package/installers/target").toFile();
-        return Stream.ofNullable(built.listFiles((dir, name) -> name.endsWith(".deb"))).flatMap(Stream::of)
+        return Stream.ofNullable(built.listFiles((dir, name) -> name.matches("lockstep_.*deb"))).flatMap(Stream::of)
             .max(Comparator.comparingLong(File::lastModified)).orElseThrow(() -> new CommandFailure("no .deb in " +
             built + "; pass --package, or build it: mvn -DskipTests package -Ppackages -Djib.skip")).toPath();
     }

@@ -40,7 +40,8 @@ public final class PackageJarResolver implements ClassPathResolver
         if (!Files.exists(file))
         {
             throw new CommandFailure(module + " is not in " + root + ". The tar.gz has every module except " +
-                "exchange-core, so bench core needs a source checkout");
+                "exchange-core, so bench core needs a source checkout. The package lockstep-server has no " +
+                "benchmarks, fault tests or market simulator");
         }
         return UncheckedIo.get(() ->
         {

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -17,7 +19,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveInputStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The .deb as the build made it. Runs after the package phase. */
@@ -27,19 +28,24 @@ class DebCheck
         "(?m)^ExecStart=(\\S+) (\\S+)(?:.|\\\\\n)*? (/etc/\\S+)");
     private static final String FIREWALL = "/usr/lib/systemd/system/lockstep-firewall.service";
 
-    private final Map<String, Archive> parts = new TreeMap<>();
+    private final Map<String, Archive> parts = read("lockstep");
 
-    @BeforeEach
-    void read() throws IOException
+    private static Path deb(final String name) throws IOException
     {
-        final List<Path> packages;
         try (Stream<Path> files = Files.list(Path.of("target")))
         {
-            packages = files.filter((file) -> file.toString().endsWith(".deb")).toList();
+            final List<Path> packages =
+                files.filter((file) -> file.getFileName().toString().matches(name + "_.*deb")).toList();
+            assertEquals(1, packages.size(), packages.toString());
+            return packages.get(0);
         }
-        assertEquals(1, packages.size(), packages.toString());
+    }
+
+    private static Map<String, Archive> read(final String name)
+    {
+        final Map<String, Archive> parts = new TreeMap<>();
         try (ArArchiveInputStream deb =
-            new ArArchiveInputStream(new BufferedInputStream(Files.newInputStream(packages.get(0)))))
+            new ArArchiveInputStream(new BufferedInputStream(Files.newInputStream(deb(name)))))
         {
             for (ArArchiveEntry part = deb.getNextEntry(); null != part; part = deb.getNextEntry())
             {
@@ -51,6 +57,34 @@ class DebCheck
                 }
             }
         }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        return parts;
+    }
+
+    @Test
+    void shouldLeaveOnlyTheToolsOutOfTheServerPackage()
+    {
+        final Map<String, Archive> server = read("lockstep-server");
+        final Archive data = server.get("data.tar.gz");
+        final List<String> missing = new ArrayList<>(parts.get("data.tar.gz").paths("/"));
+        assertTrue(missing.containsAll(data.paths("/")));
+        missing.removeAll(data.paths("/"));
+
+        assertEquals(
+            List.of("benchmarks", "engines", "market", "system-tests"),
+            missing.stream().filter((path) -> path.contains("/classpath/"))
+            .map((path) -> Path.of(path).getFileName().toString()).toList());
+        assertEquals(List.of(), missing.stream()
+            .filter((path) -> !path.matches("/usr/share/lockstep/(classpath|lib|licences)/.*")).toList());
+        assertEquals(List.of(), data.paths("/usr/share/lockstep/lib/").stream()
+            .filter((path) -> path.matches(".*/(benchmarks|engines|market|system-tests|jmh-core)-.*")).toList());
+        data.paths("/usr/share/lockstep/classpath/").stream().flatMap((path) -> data.text(path).lines())
+            .forEach((jar) -> data.mode("/usr/share/lockstep/" + jar));
+        assertTrue(server.get("control.tar.gz").text("/control").startsWith("Package: lockstep-server\n"));
+        assertTrue(parts.get("control.tar.gz").text("/control").startsWith("Package: lockstep\n"));
     }
 
     @Test
