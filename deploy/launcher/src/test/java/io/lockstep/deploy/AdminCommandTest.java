@@ -9,6 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 import java.io.IOException;
@@ -124,6 +126,37 @@ class AdminCommandTest
         assertFalse(out.toString().contains("\u009b"));
         assertEquals(
             List.of(Map.of("time", 1_000L, "reason", reason)), Json.asObject(Json.parse(out.toString())).get("items"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "0  | 9,223,372,036,854,775,807  | false",
+        "8  | 92,233,720,368.54775807    | false",
+        "9  | 9,223,372,036.854775807    | false",
+        "10 | 922,337,203.6854775807     | true",
+        "18 | 9.223372036854775807       | true"})
+    void shouldPrintTheCapacityOfANewAsset(final int scale, final String capacity, final boolean isSmall)
+    {
+        final String asset = "{\"success\":true,\"assetId\":3,\"code\":\"ETH\",\"scale\":" + scale + "}";
+        final String note = "all accounts together can hold at most " + capacity + " ETH";
+        responses.addAll(List.of("200 " + asset, "200 " + asset));
+
+        assertEquals(0, admin("create-asset", "ETH", "--id", "3", "--scale", "" + scale));
+        assertEquals("assetId 3 code ETH scale " + scale, out.toString().strip().replaceAll("\\s+", " "));
+        assertEquals(note, err.toString().lines().findFirst().orElse(""));
+        assertEquals(isSmall, err.toString().contains("lockstep: warning: "), err.toString());
+
+        assertEquals(0, admin("create-asset", "ETH", "--id", "3", "--scale", "" + scale, "--json"));
+        assertEquals(Json.parse(asset), Json.parse(out.toString()));
+        assertEquals(isSmall ? 1 : 0, err.toString().lines().count(), err.toString());
+    }
+
+    @Test
+    void shouldPrintNoCapacityForARejectedAsset()
+    {
+        responses.add("400 {\"code\":-1130,\"detail\":\"code: exists already\"}");
+        assertEquals(1, admin("create-asset", "ETH", "--id", "3", "--scale", "18"));
+        assertEquals(1, err.toString().lines().count(), err.toString());
     }
 
     @Test

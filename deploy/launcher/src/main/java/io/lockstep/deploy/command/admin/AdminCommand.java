@@ -134,6 +134,16 @@ public final class AdminCommand implements Runnable
             {
                 err.println("more may follow: add --all, or --cursor " + AdminPrinter.escape(next));
             }
+            if ("create-asset".equals(route.name) &&
+                fields.get("code") instanceof String code && fields.get("scale") instanceof Long scale)
+            {
+                final AssetCapacity capacity = new AssetCapacity(code, scale.intValue());
+                if (!isJson)
+                {
+                    capacity.print(err);
+                }
+                capacity.warnIfSmall(err);
+            }
             if (fields.get("warning") instanceof String warning)
             {
                 err.println("lockstep: warning: " + AdminPrinter.escape(warning));
