@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Renders all stored results as a Markdown table and an SVG plot. A figure is the median over rounds. A ratio is the
+ * Renders the stored results as a Markdown table and an SVG plot. A figure is the median over rounds. A ratio is the
  * median of the per-round ratios, with its 95 % interval.
  */
 final class Report
@@ -28,6 +30,14 @@ final class Report
     private static final String END = "<!-- End of what is made. -->\n";
     private static final Map<String, String> KINDS = new LinkedHashMap<>();
     private static final Map<Part, String> GROWTH = new LinkedHashMap<>();
+    /** The page has each workload, and one row for each statement of the text below its table. */
+    private static final Set<String> PUBLISHED_ROWS = Set.of(
+        "deep-1m", "pairs-100", "single-1m", "trade-heavy", "sweep-100000", "deep-1m, no prefetch",
+        "trade-heavy, random ids", "trade-heavy, events disabled", "single-1m, FOK order, p50 / p99 / p99.9");
+
+    private record Row(String name, String figures)
+    {
+    }
 
     private final Results results;
 
@@ -52,36 +62,48 @@ final class Report
     /** Returns one table per Java version, each preceded by a line that describes the machine. */
     String table()
     {
+        return table((name) -> true);
+    }
+
+    private String table(final Predicate<String> isShown)
+    {
         final StringBuilder table = new StringBuilder();
         for (final int java : results.javas())
         {
             table.append(machine(java, "cpu")).append(", cores: ").append(machine(java, "cores")).append(", ")
                 .append(machine(java, "os")).append(", ").append(machine(java, "java")).append(".\n\n")
                 .append("| | our core | exchange-core | ratio |\n|---|---|---|---|\n");
-            rows(java, Part.THROUGHPUT, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.THROUGHPUT, ", no prefetch", "cpu_ns", Engine.CORE_ONE_BY_ONE, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.THROUGHPUT, ", random ids", "cpu_ns", Engine.CORE_RANDOM_IDS, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.THROUGHPUT, ", baseline", "cpu_ns", Engine.BASELINE, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.THROUGHPUT, ", beside the baseline instead", "cpu_ns",
-                Engine.CORE, Engine.BASELINE, table);
-            rows(java, Part.BOOKS, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.JOURNAL, ", on disk", "wall_ns",
-                Engine.CORE_RECORDED, Engine.EXCHANGE_CORE_JOURNAL, table);
-            rows(java, Part.PIPELINE, ", their threads", "wall_ns", Engine.CORE, Engine.EXCHANGE_CORE_PIPELINE, table);
-            rows(java, Part.SWEEP, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.SWEEP, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
-            rows(java, Part.INSTRUCTIONS, ", instructions", "instructions", Engine.CORE, Engine.EXCHANGE_CORE, table);
-            KINDS.forEach((kind, name) -> rows(java, Part.INSTRUCTIONS, ", " + name + ", instructions",
-                kind + ".instructions", Engine.CORE, Engine.EXCHANGE_CORE, table));
-            serviceTimes(java, table);
-            for (final String name : results.values(java, Part.CAPACITY.key(), "", "", "heap_used_mb.changes"))
-            {
-                table.append("| heap of 10 million orders and 1 million accounts, MB | ").append(name)
-                    .append(" | | |\n");
-            }
+            allRows(java).stream().filter((row) -> isShown.test(row.name()))
+                .forEach((row) -> table.append("| " + row.name() + " | " + row.figures() + " |\n"));
             table.append('\n');
         }
         return table.toString();
+    }
+
+    private List<Row> allRows(final int java)
+    {
+        final List<Row> table = new ArrayList<>();
+        rows(java, Part.THROUGHPUT, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
+        rows(java, Part.THROUGHPUT, ", no prefetch", "cpu_ns", Engine.CORE_ONE_BY_ONE, Engine.EXCHANGE_CORE, table);
+        rows(java, Part.THROUGHPUT, ", random ids", "cpu_ns", Engine.CORE_RANDOM_IDS, Engine.EXCHANGE_CORE, table);
+        rows(java, Part.THROUGHPUT, ", baseline", "cpu_ns", Engine.BASELINE, Engine.EXCHANGE_CORE, table);
+        rows(java, Part.THROUGHPUT, ", beside the baseline instead", "cpu_ns",
+            Engine.CORE, Engine.BASELINE, table);
+        rows(java, Part.BOOKS, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
+        rows(java, Part.JOURNAL, ", on disk", "wall_ns",
+            Engine.CORE_RECORDED, Engine.EXCHANGE_CORE_JOURNAL, table);
+        rows(java, Part.PIPELINE, ", their threads", "wall_ns", Engine.CORE, Engine.EXCHANGE_CORE_PIPELINE, table);
+        rows(java, Part.SWEEP, "", "cpu_ns", Engine.CORE, Engine.EXCHANGE_CORE, table);
+        rows(java, Part.SWEEP, ", events disabled", "cpu_ns", Engine.CORE_UNHEARD, Engine.EXCHANGE_CORE, table);
+        rows(java, Part.INSTRUCTIONS, ", instructions", "instructions", Engine.CORE, Engine.EXCHANGE_CORE, table);
+        KINDS.forEach((kind, name) -> rows(java, Part.INSTRUCTIONS, ", " + name + ", instructions",
+            kind + ".instructions", Engine.CORE, Engine.EXCHANGE_CORE, table));
+        serviceTimes(java, table);
+        for (final String name : results.values(java, Part.CAPACITY.key(), "", "", "heap_used_mb.changes"))
+        {
+            table.add(new Row("heap of 10 million orders and 1 million accounts, MB", name + " | |"));
+        }
+        return table;
     }
 
     /** Whether the core's throughput on a stream is below the baseline's beyond the noise. */
@@ -104,7 +126,7 @@ final class Report
         final String name,
         final Engine ours,
         final Engine theirs,
-        final StringBuilder table)
+        final List<Row> table)
     {
         for (final String stream : results.streams(java, part.key()))
         {
@@ -113,14 +135,13 @@ final class Report
             if (!our.isEmpty() && !their.isEmpty())
             {
                 final RoundValues ratio = RoundValues.of(our).ratioOf(RoundValues.of(their));
-                table.append(String.format(Locale.ROOT, "| %s%s | %,.0f | %,.0f | %s |%n",
-                    stream, suffix, RoundValues.of(our).median(), RoundValues.of(their).median(),
-                    ratio.withInterval()));
+                table.add(new Row(stream + suffix, String.format(Locale.ROOT, "%,.0f | %,.0f | %s",
+                    RoundValues.of(our).median(), RoundValues.of(their).median(), ratio.withInterval())));
             }
         }
     }
 
-    private void serviceTimes(final int java, final StringBuilder table)
+    private void serviceTimes(final int java, final List<Row> table)
     {
         for (final String stream : results.streams(java, Part.LATENCY.key()))
         {
@@ -129,9 +150,8 @@ final class Report
                 final String ours = percentiles(java, stream, Engine.CORE, kind);
                 if (!ours.isEmpty())
                 {
-                    table.append("| ").append(stream).append(", ").append(name).append(", p50 / p99 / p99.9 | ")
-                        .append(ours).append(" | ").append(percentiles(java, stream, Engine.EXCHANGE_CORE, kind))
-                        .append(" | |\n");
+                    table.add(new Row(stream + ", " + name + ", p50 / p99 / p99.9",
+                        ours + " | " + percentiles(java, stream, Engine.EXCHANGE_CORE, kind) + " |"));
                 }
             });
         }
@@ -153,8 +173,8 @@ final class Report
     }
 
     /**
-     * Replaces the table in the folder's {@value #PAGE}, and writes the plot and the CSV file to the subfolder named
-     * after that page.
+     * Replaces the table in the folder's {@value #PAGE} with the main rows. Writes the plot, and a CSV file with all
+     * results, to the subfolder named after that page.
      */
     void write(final Path folder) throws IOException
     {
@@ -169,7 +189,8 @@ final class Report
         final Path data = Files.createDirectories(folder.resolve(PAGE.replace(".md", "")));
         Files.writeString(data.resolve("core.svg"), plot(), StandardCharsets.UTF_8);
         results.write(data.resolve("core.csv"));
-        Files.writeString(page, text.substring(0, begin + BEGIN.length()) + "\n" + table() + text.substring(end),
+        final String table = table(PUBLISHED_ROWS::contains);
+        Files.writeString(page, text.substring(0, begin + BEGIN.length()) + "\n" + table + text.substring(end),
             StandardCharsets.UTF_8);
     }
 

@@ -22,7 +22,7 @@ public final class Plot
     private static final int LEGEND_LETTERS = 34;
     private static final String[] COLOURS = {"#1b6ca8", "#c25b12", "#3f8f3f", "#8a4fa3", "#7f6b1d", "#c2397a"};
     /** Dash patterns distinguish lines that overlap or share a colour, and help colour-blind readers. */
-    private static final String[] DASHES = {"none", "7 4", "2 3"};
+    private static final String[] DASHES = {"none", "7 4", "2 3", "12 10"};
 
     /** A linear axis from its first label to its last. */
     public record Axis(NavigableMap<Double, String> labels)

@@ -127,13 +127,24 @@ class MeasurementRunnerTest
         assertTrue(text.startsWith("Before.\n") && text.endsWith("After.\n"), text);
         assertTrue(text.contains("| single-1m | 50 | 25 | **0.50** |\n"), text);
         assertTrue(!text.contains("2.25"), text);
-        assertTrue(text.contains("| single-1m, move, p50 / p99 / p99.9 | 1,200 | 1,100 | |\n"), text);
+        assertTrue(!text.contains("move"), text);
+        assertTrue(report.table().contains("| single-1m, move, p50 / p99 / p99.9 | 1,200 | 1,100 | |\n"));
         final String svg = Files.readString(folder.resolve("performance/core.svg"));
         final var document = DocumentBuilderFactory.newInstance().newDocumentBuilder()
             .parse(new InputSource(new StringReader(svg)));
         assertEquals(2, document.getElementsByTagName("polyline").getLength(), svg);
         assertEquals(List.of("25"), new Results(folder.resolve("performance/core.csv"))
             .values(JAVA, "throughput", "single-1m", "exchange_core", "cpu_ns"));
+    }
+
+    @Test
+    void shouldHaveTheManualsTableFromTheManualsResults() throws IOException
+    {
+        final Path docs = Path.of("..", "..", "docs");
+        new Report(new Results(docs.resolve("performance/core.csv"))).write(folder);
+
+        final String table = Files.readString(folder.resolve("performance.md"));
+        assertTrue(Files.readString(docs.resolve("performance.md")).contains(table), table);
     }
 
     @Test
