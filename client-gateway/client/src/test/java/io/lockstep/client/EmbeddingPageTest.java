@@ -24,7 +24,7 @@ class EmbeddingPageTest
     private static final Pattern CODE = Pattern.compile("```(?:java|xml)\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
-    @CsvSource({"java-client.md, 5", "feed.md, 3"})
+    @CsvSource({"java-client.md, 7", "feed.md, 3"})
     void shouldShowCodeOfTheExample(final String page, final int blockCount) throws IOException
     {
         final String example;
