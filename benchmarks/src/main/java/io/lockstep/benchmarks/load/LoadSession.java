@@ -275,7 +275,7 @@ public final class LoadSession implements AutoCloseable
     {
         if (null != options.plotFile && !(options.isHolding && options.isFindingMax))
         {
-            plot(plan, result, null == ages ? null : ages.rows(), voidReasons.isEmpty()).write(options.plotFile);
+            plot(plan, result, ages, voidReasons.isEmpty()).write(options.plotFile);
             lines.add("plot", options.plotFile.toString());
         }
         lines.add("result", voidReasons.isEmpty() ? "valid" : "void");
@@ -377,16 +377,16 @@ public final class LoadSession implements AutoCloseable
     }
 
     private LatencyPlot plot(
-        final LoadPlan plan, final LoadResult result, final StoreLatencyTracker rows, final boolean isValid)
+        final LoadPlan plan, final LoadResult result, final SettlementLatencyTracker ages, final boolean isValid)
     {
         final LatencyPlot plot = new LatencyPlot(
             plan.ratePerSecond() + " orders/s over " + options.transport + " for " +
             TimeUnit.NANOSECONDS.toSeconds(result.measuredNs) + " s" + (isValid ? "" : ", void"));
-        plot.add("report", result.ack);
-        plot.add("trade", result.trade);
-        if (null != rows)
+        // A taker's fill arrives with its first report, so a line of the fills would cover this one.
+        plot.add("an order's report", result.ack);
+        if (null != ages)
         {
-            plot.add("row", rows.rows());
+            ages.addTo(plot);
         }
         return plot;
     }

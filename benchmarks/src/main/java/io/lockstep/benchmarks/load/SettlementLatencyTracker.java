@@ -74,6 +74,13 @@ final class SettlementLatencyTracker implements OrderEventListener
         }
     }
 
+    void addTo(final LatencyPlot plot)
+    {
+        plot.add("its Kafka record", records.rows());
+        plot.add("its row in settled_trades", tradeRows.rows());
+        plot.add("its rows in all tables", rows.rows());
+    }
+
     /** Prints the latencies per minute. A growing backlog shows as latencies that rise from line to line. */
     void printMinutes(final PrintStream out, final MinuteHistograms reports)
     {

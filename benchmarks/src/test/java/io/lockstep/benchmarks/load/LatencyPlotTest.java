@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class LatencyPlotTest
@@ -76,6 +77,21 @@ class LatencyPlotTest
         final Map<String, Element> texts = texts(svg);
         assertTrue(texts.keySet().containsAll(List.of("report", "row", "<b>1000</b> & \"more\"")), texts::toString);
         assertTrue(!texts.containsKey("trade"), texts::toString);
+    }
+
+    @Test
+    void shouldLeaveGapsInEachLineThatMayCoverAnother() throws Exception
+    {
+        final Histogram histogram = new Histogram(3);
+        record(histogram, 1, 1);
+        final LatencyPlot plot = new LatencyPlot("");
+        List.of("report", "record", "trade row", "all rows").forEach((name) -> plot.add(name, histogram));
+
+        final NodeList lines = written(plot).getElementsByTagName("polyline");
+        for (int i = 1; i < lines.getLength(); i++)
+        {
+            assertNotEquals("none", ((Element)lines.item(i)).getAttribute("stroke-dasharray"), "line " + i);
+        }
     }
 
     @Test

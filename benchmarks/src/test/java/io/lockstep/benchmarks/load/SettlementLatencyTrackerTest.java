@@ -7,6 +7,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,6 +31,19 @@ class SettlementLatencyTrackerTest
         assertFalse(ages.isComplete());
         ages.onStatus(new BridgeStatus(eventSeq, eventSeq, eventSeq, eventSeq), dueNs + rowsMs * MILLI_NS);
         assertTrue(ages.isComplete());
+    }
+
+    @Test
+    void shouldPlotEachStore()
+    {
+        order(1, 0, 900);
+        final LatencyPlot plot = new LatencyPlot("");
+        ages.addTo(plot);
+
+        final String svg = plot.toString();
+        List.of("Kafka", "settled_trades", "all tables").forEach((name) -> assertTrue(svg.contains(name), name));
+        assertEquals(3, Pattern.compile("points=\"[^\"]+").matcher(svg).results()
+            .map(MatchResult::group).distinct().count());
     }
 
     @Test
