@@ -175,7 +175,7 @@ final class NodeMetrics
         this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.nodeId = configuration.nodeId();
         this.dataDir = configuration.dataDir();
-        // On loopback the exchange is a trial, which the manual's examples use.
+        // A node on loopback counts as a trial, as in the manual's examples. It reports fewer unsafe defaults.
         this.isTrial = LOOPBACK.matcher(configuration.self().host()).matches();
         this.hasExampleTraders = !isTrial && Principals.read(configuration.principalsFile()).hasExampleTraders();
         this.createsCluster = !isTrial && configuration.peers().createsCluster();

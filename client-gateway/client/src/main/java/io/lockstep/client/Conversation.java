@@ -40,7 +40,7 @@ import java.nio.ByteOrder;
  */
 final class Conversation implements ClusterTransport.Receiver
 {
-    /** The pseudo account id under which administrative commands are serialized. */
+    /** The pseudo account id for administrative commands, which are sent one at a time. */
     static final long ADMINISTRATION = -1;
 
     private static final int RESEND_BATCH = 512;
@@ -486,7 +486,8 @@ final class Conversation implements ClusterTransport.Receiver
     }
 
     /**
-     * Resends without the envelope. A command sent twice is rejected twice; only the first reject triggers the resend.
+     * Resends a command without the envelope that the cluster rejected. If several copies were in flight, each gets a
+     * reject, but only the first reject causes a resend.
      */
     private void onUnknownEnvelope(final int slot)
     {

@@ -42,7 +42,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     static final long MAX_HELD_BYTES = 32 << 20;
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A program that has named no account does not expect to wait long for a gateway that it has never heard. */
+    /** The longest wait for missed reports if the account is not followed and no gateway has answered yet. */
     private static final long UNREACHED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     /** Each attempt holds the replies, and a gateway may answer pings long before it can take a snapshot. */
     private static final long SNAPSHOT_RETRY_NS = TimeUnit.MINUTES.toNanos(1);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rounds a file's numbers to a market's ticks and lots, and gives the limits of an order. Immutable. */
+/** Rounds a file's numbers to a market's ticks and lots, and gives the smallest and largest order size. Immutable. */
 final class ReplayRules
 {
     /** A row that is larger than the largest order is traded in at most this many parts. */

@@ -41,7 +41,7 @@ public final class CommandBars
         return fingerprints[index];
     }
 
-    /** The cluster time at which the bar was set. */
+    /** The cluster time since which the command at this index has been barred from running. */
     public long sinceNs(final int index)
     {
         return timesNs[index];

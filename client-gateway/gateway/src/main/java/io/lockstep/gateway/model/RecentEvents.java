@@ -39,7 +39,7 @@ public final class RecentEvents
     {
     }
 
-    /** Takes every event, so that it notices where the model began. */
+    /** Call it for every event. After a gap in the sequence numbers, earlier entries count as possibly missing. */
     void onEvent(final EventView view, final DirectBuffer buffer, final int offset)
     {
         final long eventSeq = view.header().eventSeq();

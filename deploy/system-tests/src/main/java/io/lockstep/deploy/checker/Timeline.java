@@ -26,7 +26,7 @@ final class Timeline<T>
         return entries.get(entries.size() - 1).value();
     }
 
-    /** Returns the index of the value after this command; 0 if the timeline begins later. */
+    /** Returns the index of the value in force once this command is applied, or 0 if the timeline begins later. */
     int indexAt(final long commandSeq)
     {
         int low = 0;

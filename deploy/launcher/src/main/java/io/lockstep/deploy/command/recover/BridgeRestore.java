@@ -51,7 +51,8 @@ final class BridgeRestore
         final SetAsideFolder old = new SetAsideFolder(journal, manifest.id());
         if (old.isFilled() && hasJournal(journal))
         {
-            // The record of this restore would pass for complete, although the nodes have lost what followed it.
+            // The bridge has run since it recorded this restore's lost changes. If the nodes were restored again,
+            // they have also lost the newer changes, and that record does not list them.
             throw new CommandFailure("the bridge has run since restore " + manifest.id() + " was recorded. If the " +
                 "nodes were given the same prepared backup a second time, do not open the exchange: prepare the " +
                 "backup again, and repeat all steps with that. Otherwise this step is done");
