@@ -78,7 +78,8 @@ class ManualStatementsTest
     {
         final SecuredStore store = SecuredStore.get();
         store.createKeyspace(KEYSPACE);
-        try (CqlSink sink = new CqlSink(store.direct(BRIDGE, KEYSPACE), new SinkStatus(), "test"))
+        try (CqlSink sink =
+            new CqlSink(store.direct(BRIDGE, KEYSPACE, "cql.tables.keep", "compact"), new SinkStatus(), "test"))
         {
             sink.open();
         }
