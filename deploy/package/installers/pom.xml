@@ -95,6 +95,7 @@
               </dataSet>
             </configuration>
           </execution>
+          <!-- For dpkg it is the same package. Under another name, a change would remove one, and stop its services. -->
           <execution>
             <id>server-deb</id>
             <phase>package</phase>

@@ -55,8 +55,7 @@ final class BundleScript
     private static final String GUARD = """
           if command -v lockstep > /dev/null; then
             guard=lockstep
-            installed=$(dpkg-query -S /usr/bin/lockstep | cut -d : -f 1)
-            if dpkg --compare-versions "$(dpkg-query -W -f '${Version}' "$installed")" lt %s; then
+            if dpkg --compare-versions "$(dpkg-query -W -f '${Version}' lockstep)" lt %s; then
               %s
             fi
             "$guard" cluster join --before-install=%s "$@" -- "$0"

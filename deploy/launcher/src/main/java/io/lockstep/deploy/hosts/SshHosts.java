@@ -41,8 +41,7 @@ final class SshHosts implements RemoteHosts
         say addresses - "$(ip -o -4 address 2> /dev/null | tr -s " /\\n" ,)"
         say mark - "$(cat %s 2> /dev/null)"
         say package - "$([ ! -x /usr/bin/lockstep ] || cat /etc/lockstep/package.sha256 2> /dev/null)"
-        installed=$(dpkg-query -S /usr/bin/lockstep 2> /dev/null | cut -d : -f 1)
-        say version - "$([ ! -x /usr/bin/lockstep ] || dpkg-query -W "$installed" | cut -f 2)"
+        say version - "$([ ! -x /usr/bin/lockstep ] || dpkg-query -W lockstep | cut -f 2)"
         for file in %s; do [ ! -f $file ] || say sum $file "$(sha256sum < $file | cut -c 1-64)"; done
         for file in %s; do [ ! -f $file ] || say text $file "$(base64 -w 0 < $file)"; done
         for role in %s; do ! systemctl is-active -q lockstep-$role || say running $role -; done

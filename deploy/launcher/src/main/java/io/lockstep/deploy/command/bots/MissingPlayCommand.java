@@ -15,6 +15,6 @@ public final class MissingPlayCommand implements Runnable
     @Override
     public void run()
     {
-        throw new CommandFailure("lockstep-server has no market simulator; install the package lockstep");
+        throw new CommandFailure("lockstep-server has no market simulator; install lockstep_VERSION_all.deb");
     }
 }

@@ -83,8 +83,7 @@ class DebCheck
             .filter((path) -> path.matches(".*/(benchmarks|engines|market|system-tests|jmh-core)-.*")).toList());
         data.paths("/usr/share/lockstep/classpath/").stream().flatMap((path) -> data.text(path).lines())
             .forEach((jar) -> data.mode("/usr/share/lockstep/" + jar));
-        assertTrue(server.get("control.tar.gz").text("/control").startsWith("Package: lockstep-server\n"));
-        assertTrue(parts.get("control.tar.gz").text("/control").startsWith("Package: lockstep\n"));
+        assertTrue(server.get("control.tar.gz").text("/control").startsWith("Package: lockstep\n"));
     }
 
     @Test
