@@ -2,24 +2,31 @@ package io.lockstep.service;
 
 import io.lockstep.sbe.client.AmendOrderQuantityEncoder;
 import io.lockstep.sbe.client.CancelOrderEncoder;
+import io.lockstep.sbe.client.CancelOrderListEncoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.CopyReportDecoder;
 import io.lockstep.sbe.client.DepositEncoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
 import io.lockstep.sbe.client.IdempotentCommandEncoder;
+import io.lockstep.sbe.client.ListedOrderEncoder;
 import io.lockstep.sbe.client.MoveOrderEncoder;
+import io.lockstep.sbe.client.NewOrderListEncoder;
 import io.lockstep.sbe.client.OrderFieldsCommandEncoder;
 import io.lockstep.sbe.client.OrderOptionsEncoder;
 import io.lockstep.sbe.client.RejectRequestEncoder;
 import io.lockstep.sbe.client.WithdrawEncoder;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.ClientOrderIdReuse;
+import io.lockstep.sbe.common.ContingencyType;
 import io.lockstep.sbe.common.GroupSizeEncodingEncoder;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
+import io.lockstep.sbe.common.OrderType;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
+import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.service.events.RecordedTail;
 import io.lockstep.service.session.ConnectedSession;
 import io.lockstep.service.snapshot.SnapshotLoader;
@@ -161,6 +168,28 @@ abstract class DeduplicatorFixture
             .accountId(SELLER).orderId(CancelOrderEncoder.orderIdNullValue()).requestTimeNs(nowNs()).instrumentId(1)
             .origClientOrderId(id);
         return bytes(HEADER + CancelOrderEncoder.BLOCK_LENGTH);
+    }
+
+    byte[] cancelList(final String id)
+    {
+        new CancelOrderListEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++correlationId).accountId(SELLER).orderListId(CancelOrderListEncoder.orderListIdNullValue())
+            .requestTimeNs(nowNs()).instrumentId(1).clientListId(id);
+        return bytes(HEADER + CancelOrderListEncoder.BLOCK_LENGTH);
+    }
+
+    byte[] sellOco(final String id)
+    {
+        final long none = ListedOrderEncoder.priceNullValue();
+        final NewOrderListEncoder list = new NewOrderListEncoder().wrapAndApplyHeader(service.buffer, 0, service.header)
+            .correlationId(++correlationId).accountId(SELLER).requestTimeNs(nowNs()).instrumentId(1)
+            .contingencyType(ContingencyType.OCO).selfTradePrevention(SelfTradePrevention.NULL_VAL).reserved(0)
+            .clientListId(id);
+        list.first().price(PRICE + 10).stopPrice(none).quantity(100).displayQuantity(none).side(Side.SELL)
+            .orderType(OrderType.LIMIT_MAKER).timeInForce(TimeInForce.GTC).reserved((short)0).clientOrderId(id + 1);
+        list.second().price(PRICE - 10).stopPrice(PRICE - 10).quantity(100).displayQuantity(none).side(Side.SELL)
+            .orderType(OrderType.STOP_LOSS_LIMIT).timeInForce(TimeInForce.GTC).reserved((short)0).clientOrderId(id + 2);
+        return bytes(HEADER + NewOrderListEncoder.BLOCK_LENGTH);
     }
 
     byte[] move(final String id)

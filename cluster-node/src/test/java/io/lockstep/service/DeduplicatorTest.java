@@ -190,6 +190,21 @@ class DeduplicatorTest extends DeduplicatorFixture
     }
 
     @Test
+    void shouldNotCancelALaterListByACopyWhoseVerdictWasEvicted()
+    {
+        final byte[] early = cancelList("l");
+        assertEquals("UNKNOWN_ORDER", send(early));
+        send(sellOco("l"));
+        final byte[] delayed = cancelList("l");
+        closeOrders(BUYER, 2 * CAPACITY);
+
+        assertEquals("STALE_REQUEST", sendCopy(early));
+        assertEquals(2, service.core.openOrderCount());
+        send(delayed);
+        assertEquals(0, service.core.openOrderCount(), "as from a slow clock");
+    }
+
+    @Test
     void shouldNeverApplyARejectedMoveThatWasEvicted()
     {
         send(sell("x"));
