@@ -124,6 +124,18 @@ class FixRecoveryTest
         }
     }
 
+    /** The first attempt may have passed the check that fails now, and traded. */
+    @Test
+    void shouldNotReportAResentOrderAsRejected() throws IOException
+    {
+        try (RawFixClient client = connect("REJECTED", 1).logOn(ALICE))
+        {
+            final String tooDear = "55=BTCUSDT|54=1|40=2|38=90000|44=900000|60=" + RawFixClient.time(Instant.now());
+            client.send("D", "11=plain", tooDear).next("8", "150=8");
+            client.send("D", "97=Y", "11=resent", tooDear).next("j");
+        }
+    }
+
     @Test
     void shouldGoOnTradingAfterALogonHasResetTheNumbers() throws IOException
     {
