@@ -30,6 +30,7 @@ class AbandonedLeaderTest
     private static final int FALSE_ALARMS = 5;
 
     @Test
+    @Tag("slow")
     void shouldRejoinAfterEveryFalseAlarm() throws Exception
     {
         try (TestCluster cluster = TestCluster.launch(NODES))

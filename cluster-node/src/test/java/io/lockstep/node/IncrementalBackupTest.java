@@ -83,6 +83,7 @@ class IncrementalBackupTest
     }
 
     @Test
+    @Tag("slow")
     void shouldCopyOnlyNewSegmentsAndReplaceADamagedOne() throws IOException
     {
         final BackupStore store = new FolderStore(dir, false, true);

@@ -142,6 +142,7 @@ class StandbyTest
     /** A copy that is catching up is written long after it was last complete. Earlier releases noted no time. */
     @ParameterizedTest
     @CsvSource({"true, last known to be complete", "false, last written"})
+    @Tag("slow")
     void shouldKeepItsLagAcrossARestart(final boolean isNoted, final String age) throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
@@ -173,6 +174,7 @@ class StandbyTest
     }
 
     @Test
+    @Tag("slow")
     void shouldPurgeItsLogAndCopyAnewWhenTheNodesHavePurgedTheirs() throws Exception
     {
         try (TestCluster old = TestCluster.launch(1); TestStandby standby = new TestStandby(old))
@@ -300,6 +302,7 @@ class StandbyTest
 
     /** A cluster of one node plays node 0: a leader of another history, in a later term, that never times out. */
     @Test
+    @Tag("slow")
     void shouldFollowAndFenceBesideALeaderOfAnEarlierCluster() throws IOException
     {
         try (TestCluster earlier = TestCluster.launch(1); TestCluster cluster = TestCluster.launch(NODES))

@@ -230,6 +230,7 @@ class StorageRepairTest
     }
 
     @Test
+    @Tag("slow")
     void shouldTakeNoCommandWhileNoMajorityHasTheLeadersChain()
     {
         try (TestCluster cluster = TestCluster.prepare(NODES))

@@ -21,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ExchangeAgerTest
 {
     @Test
+    @Tag("slow")
     void shouldSpreadADayOverTheClusterTimeBeforeNow(@TempDir final Path dir) throws IOException
     {
         final Path node = dir.resolve("node0");

@@ -495,6 +495,7 @@ class CqlSinkTest
 
     /** One keyspace meets each loss, because creating the tables takes seconds. Rewriting all events repairs it. */
     @Test
+    @Tag("slow")
     void shouldHaltWhenATableHasLostItsRows() throws Exception
     {
         final SettlementConfiguration configuration = configuration("lost");
@@ -677,6 +678,7 @@ class CqlSinkTest
     }
 
     @Test
+    @Tag("slow")
     void shouldTakeOverFromABridgeThatFellSilentAndFenceIt() throws Exception
     {
         final SettlementConfiguration configuration = configuration("fenced");

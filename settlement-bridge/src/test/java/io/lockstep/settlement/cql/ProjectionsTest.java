@@ -237,6 +237,7 @@ class ProjectionsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldWriteTradesWhileOtherTablesAreStuckOrPaused() throws Exception
     {
         use("paused_group");
@@ -282,6 +283,7 @@ class ProjectionsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldWriteGroupsThatAreSwitchedOnAtOnceAndFillThemOnRequest() throws Exception
     {
         use("later_group");
@@ -435,6 +437,7 @@ class ProjectionsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveGroupsToTheBridgeThatOwnsThem() throws Exception
     {
         use("moved_group");
@@ -467,6 +470,7 @@ class ProjectionsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldHaltOnlyTheGroupThatRejectsAnEventUntilItIsSkipped() throws Exception
     {
         final EventStreamFixture stream = new EventStreamFixture();

@@ -468,6 +468,7 @@ class KafkaSinkTest
 
     /** The first falls asleep after it has asked for the lease and before it sends. It wakes when another writes. */
     @Test
+    @Tag("slow")
     void shouldTakeOverFromABridgeThatFellSilentAndFenceIt() throws Exception
     {
         final AtomicReference<KafkaSink.FailPoint> reached = new AtomicReference<>();
@@ -626,6 +627,7 @@ class KafkaSinkTest
     @ParameterizedTest
     @CsvSource({"delete, reference.data", "recreate, balance.events", "recreate, settlement.writer",
         "widen, balance.events"})
+    @Tag("slow")
     void shouldNoticeAChangedTopicWhileIdle(final String change, final String topic, @TempDir final Path journal)
         throws Exception
     {

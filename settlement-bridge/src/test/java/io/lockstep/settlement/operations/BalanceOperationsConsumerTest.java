@@ -457,6 +457,7 @@ class BalanceOperationsConsumerTest
     }
 
     @Test
+    @Tag("slow")
     void shouldNotClaimToWorkWhileEveryAnswerFails() throws Exception
     {
         limitAnswerBytes(100);
@@ -510,6 +511,7 @@ class BalanceOperationsConsumerTest
 
     /** Two sessions in a row are killed between two answers. */
     @Test
+    @Tag("slow")
     void shouldWriteOnlyTheMissingAnswersOfABatchThatWasCutShort() throws Exception
     {
         final List<String> places = new ArrayList<>();

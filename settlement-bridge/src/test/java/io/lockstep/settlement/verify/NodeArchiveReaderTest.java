@@ -152,6 +152,7 @@ class NodeArchiveReaderTest
     }
 
     @Test
+    @Tag("slow")
     void shouldSayThatNobodyAnswers() throws Exception
     {
         final String endpoint = "127.0.0.1:" + TestPorts.findPort();

@@ -46,6 +46,7 @@ class LostHistoryTest
     }
 
     @Test
+    @Tag("slow")
     void shouldSendNothingUntilTheHistoryIsBackOrTheMarkIsGone() throws IOException
     {
         send(TestTrading::setUp);

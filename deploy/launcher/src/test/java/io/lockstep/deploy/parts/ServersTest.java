@@ -77,6 +77,7 @@ class ServersTest
 
     @Test
     @Timeout(400)
+    @Tag("slow")
     void shouldStartServeAndLeaveNothingBehind() throws Exception
     {
         exchange.setUp(InstanceSettings.create(Ports.pickFree(), InstanceSettings.Profile.FAST));
