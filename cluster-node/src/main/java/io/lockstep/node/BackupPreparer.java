@@ -62,7 +62,7 @@ public final class BackupPreparer implements Runnable
 
     public static void main(final String[] args)
     {
-        System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
+        ProcessBootstrap.logAsTool();
         System.exit(NodeTool.of(new BackupPreparer(), (ex) -> System.err.println(ex.getMessage())).execute(args));
     }
 

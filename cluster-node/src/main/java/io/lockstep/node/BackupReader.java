@@ -26,7 +26,7 @@ public final class BackupReader
 
     public static void main(final String[] args)
     {
-        System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
+        ProcessBootstrap.logAsTool();
         System.exit(NodeTool.of(new BackupReader(), (ex) -> System.err.println(ex.getMessage())).execute(args));
     }
 

@@ -28,7 +28,7 @@ public final class BarLifter implements Runnable
 
     public static void main(final String[] args)
     {
-        System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
+        ProcessBootstrap.logAsTool();
         System.exit(NodeTool.of(new BarLifter(), (ex) -> System.err.println(ex.getMessage())).execute(args));
     }
 

@@ -59,6 +59,7 @@ public final class NodeBackup implements Callable<Integer>
 
     public static void main(final String[] args)
     {
+        ProcessBootstrap.logAsTool();
         System.exit(NodeTool.of(new NodeBackup(), (ex) -> NodeLog.LOG.error("backup failed", ex)).execute(args));
     }
 

@@ -16,6 +16,12 @@ public final class ProcessBootstrap
     {
     }
 
+    /** Call it before the first logger exists. Without a configuration, logback prints every DEBUG line. */
+    public static void logAsTool()
+    {
+        System.setProperty(LOG_CONFIGURATION, "io/lockstep/node/logback-tool.xml");
+    }
+
     /** @param body gets a barrier that opens on SIGTERM, and a flag that is set then. */
     public static void run(final ToIntBiFunction<ShutdownSignalBarrier, AtomicBoolean> body)
     {

@@ -29,7 +29,7 @@ public final class ReplicaReplayer implements Runnable
 
     public static void main(final String[] args)
     {
-        System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
+        ProcessBootstrap.logAsTool();
         System.exit(NodeTool.of(new ReplicaReplayer(), (ex) -> System.err.println(ex.getMessage())).execute(args));
     }
 

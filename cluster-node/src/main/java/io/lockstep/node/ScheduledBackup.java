@@ -117,6 +117,7 @@ public final class ScheduledBackup
 
     public static void main(final String[] args)
     {
+        ProcessBootstrap.logAsTool();
         System.exit(commandLine().execute(args));
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.node.standby;
 
 import io.lockstep.node.BackupPreparer;
 import io.lockstep.node.NodeTool;
+import io.lockstep.node.ProcessBootstrap;
 import io.lockstep.node.TailOptions;
 import io.lockstep.restore.LogPoint;
 import io.lockstep.restore.PreparedBackup;
@@ -47,7 +48,7 @@ public final class StandbyPromoter implements Callable<Integer>
 
     public static void main(final String[] args)
     {
-        System.setProperty("logback.configurationFile", "io/lockstep/node/logback-tool.xml");
+        ProcessBootstrap.logAsTool();
         System.exit(NodeTool.of(new StandbyPromoter(),
             (ex) -> System.err.println("the promotion failed, and can be repeated: " + ex)).execute(args));
     }
