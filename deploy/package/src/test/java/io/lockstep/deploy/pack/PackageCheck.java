@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +110,19 @@ class PackageCheck
                 assertTrue(Files.exists(unpacked.resolve(page).resolveSibling(link.group(1))), page + link.group());
             }
         }
+    }
+
+    @Test
+    void shouldCompileItsExamplesWithItsJars() throws IOException
+    {
+        final String jars = files("lib").stream().filter((jar) -> !jar.contains("/servers/"))
+            .map((jar) -> unpacked.resolve(jar).toString()).collect(Collectors.joining(":"));
+        final Stream<String> options = Stream.of("-proc:none", "-cp", jars, "-d", "target/example-classes");
+        final Stream<String> sources = files("example").stream().map((file) -> unpacked.resolve(file).toString());
+
+        assertTrue(files("example").contains("example/MarketBuy.java"));
+        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow()
+            .run(System.out, System.err, Stream.concat(options, sources).toArray(String[]::new)));
     }
 
     private Set<String> files(final String folder) throws IOException
