@@ -1,5 +1,7 @@
 package io.lockstep.core.instrument;
 
+import io.lockstep.core.types.Invariants;
+
 /**
  * Divides by a tick size or a lot size. A 64-bit division takes up to 90 cycles on Intel's processors before Ice Lake.
  * A valid price or quantity is a multiple of its step, so a multiplication by the step's modular inverse gives the same
@@ -13,9 +15,10 @@ final class StepDivider
     private final long inverse;
     private final long maxQuotient;
 
-    /** @param step must be positive. */
     StepDivider(final long step)
     {
+        // The inverse of 0 does not exist, and its search would never end.
+        Invariants.require(step > 0, "a step is positive");
         this.step = step;
         trailingZeros = Long.numberOfTrailingZeros(step);
         inverse = inverseOf(step >>> trailingZeros);

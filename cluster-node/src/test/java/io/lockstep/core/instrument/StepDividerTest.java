@@ -1,11 +1,15 @@
 package io.lockstep.core.instrument;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Duration;
 import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 class StepDividerTest
 {
@@ -37,5 +41,13 @@ class StepDividerTest
         {
             assertEquals(value / step, divider.divide(value), () -> value + " / " + step + ", seed " + seed);
         }
+    }
+
+    /** A damaged snapshot can have such a step. */
+    @Test
+    void shouldRejectAStepOfZero()
+    {
+        assertTimeoutPreemptively(
+            Duration.ofMinutes(1), () -> assertThrows(RuntimeException.class, () -> new StepDivider(0)));
     }
 }
