@@ -28,11 +28,11 @@ final class RestoreOptions
             "imply it for a whole exchange.")
     private Path eventArchive;
 
-    /** Set by the command of a whole host, which takes the next step itself. */
     /** The old nodes' last event, if the journal was not awaited. */
     @Option(names = "--last-seq", hidden = true)
     long lastSeq;
 
+    /** Set by the command of a whole host, which takes the next step itself. */
     @Option(names = "--no-advice", hidden = true)
     private boolean hasNoAdvice;
 
