@@ -256,7 +256,8 @@ public final class BrokerProbes implements AutoCloseable
             sends.send(LongStream.range(0, RECORDS).mapToObj((seq) -> numbered(partition, timestampMs, seq)).toList());
         }
         sends.await();
-        final Map<TopicPartition, Long> ends = new EndOffsetResolver(admin, tails, clock).await(partitions, SILENT);
+        final Map<TopicPartition, Long> ends =
+            new EndOffsetResolver(configuration, tails, clock).await(partitions, SILENT);
         for (final TopicPartition partition : partitions)
         {
             final List<Long> found = new ArrayList<>();

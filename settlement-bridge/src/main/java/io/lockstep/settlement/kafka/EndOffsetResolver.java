@@ -1,5 +1,6 @@
 package io.lockstep.settlement.kafka;
 
+import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerState;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.RetriableException;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +45,7 @@ public final class EndOffsetResolver
      */
     private static final long RECENT_MS = TimeUnit.MINUTES.toMillis(10);
 
-    private final Admin admin;
+    private final SettlementConfiguration configuration;
     private final TopicTailReader tails;
     private final BrokerClock clock;
 
@@ -52,13 +54,13 @@ public final class EndOffsetResolver
     }
 
     /**
-     * @param admin queries the replicas.
      * @param tails queries the leader.
      * @param clock must be set already.
      */
-    public EndOffsetResolver(final Admin admin, final TopicTailReader tails, final BrokerClock clock)
+    public EndOffsetResolver(
+        final SettlementConfiguration configuration, final TopicTailReader tails, final BrokerClock clock)
     {
-        this.admin = admin;
+        this.configuration = configuration;
         this.tails = tails;
         this.clock = clock;
     }
@@ -71,11 +73,28 @@ public final class EndOffsetResolver
     public Map<TopicPartition, Long> await(final Collection<TopicPartition> partitions, final WaitListener listener)
         throws Exception
     {
+        // An Admin that has listed offsets caches the leaders, and then sends a query for a follower to the leader. All
+        // logs would look equal, so this client is never shared.
+        final Admin admin = KafkaClients.admin(configuration);
+        try
+        {
+            return await(admin, partitions, listener);
+        }
+        finally
+        {
+            admin.close(Duration.ZERO);
+        }
+    }
+
+    private Map<TopicPartition, Long> await(
+        final Admin admin, final Collection<TopicPartition> partitions, final WaitListener listener) throws Exception
+    {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         final Map<TopicPartition, Long> ends = new HashMap<>();
         for (final TopicPartition partition : partitions)
         {
-            for (String obstacle = settle(partition, ends); null != obstacle; obstacle = settle(partition, ends))
+            String obstacle;
+            while (null != (obstacle = settle(admin, partition, ends)))
             {
                 final String reason = "the end of " + partition + " is not settled: " + obstacle;
                 if (System.nanoTime() - deadlineNs > 0)
@@ -90,11 +109,12 @@ public final class EndOffsetResolver
     }
 
     /** Puts the partition's end into the map and returns null, or returns the reason why it is not settled. */
-    private String settle(final TopicPartition partition, final Map<TopicPartition, Long> ends) throws Exception
+    private String settle(final Admin admin, final TopicPartition partition, final Map<TopicPartition, Long> ends)
+        throws Exception
     {
         try
         {
-            final Map<Integer, Set<LastBatch>> logs = logs(partition);
+            final Map<Integer, Set<LastBatch>> logs = logs(admin, partition);
             if (new HashSet<>(logs.values()).size() > 1)
             {
                 return "its logs differ among the brokers " + logs.keySet();
@@ -121,10 +141,10 @@ public final class EndOffsetResolver
      * Returns, by broker, the last batch of each recent producer. A replica derives these from its own log, uncommitted
      * records included, so equal results mean equal logs.
      */
-    private Map<Integer, Set<LastBatch>> logs(final TopicPartition partition) throws Exception
+    private Map<Integer, Set<LastBatch>> logs(final Admin admin, final TopicPartition partition) throws Exception
     {
         final Map<Integer, KafkaFuture<PartitionProducerState>> answers = new HashMap<>();
-        final Set<Integer> electable = electable(partition);
+        final Set<Integer> electable = electable(admin, partition);
         for (final int broker : electable.size() > 1 ? electable : Set.<Integer>of())
         {
             answers.put(broker, admin.describeProducers(List.of(partition),
@@ -156,7 +176,7 @@ public final class EndOffsetResolver
     }
 
     /** The ISR, and the eligible leader replicas of Kafka 4. */
-    private Set<Integer> electable(final TopicPartition partition) throws Exception
+    private static Set<Integer> electable(final Admin admin, final TopicPartition partition) throws Exception
     {
         final TopicPartitionInfo info = admin
             .describeTopics(List.of(partition.topic()), new DescribeTopicsOptions().timeoutMs(REQUEST_TIMEOUT_MS))

@@ -332,7 +332,7 @@ public final class KafkaSink implements EventSink
             return standBy();
         }
         lease.awaitFence(this::onWait);
-        final Map<TopicPartition, Long> ends = new EndOffsetResolver(watcher.admin(), tails, lease.clock())
+        final Map<TopicPartition, Long> ends = new EndOffsetResolver(configuration, tails, lease.clock())
             .await(TopicResumeState.partitions(configuration.kafkaTopic("")), this::onWait);
         if (ends.get(outputs) > 0)
         {

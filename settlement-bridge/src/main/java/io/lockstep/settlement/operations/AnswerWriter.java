@@ -9,7 +9,6 @@ import io.lockstep.settlement.kafka.WaitListener;
 import io.lockstep.settlement.operations.BalanceOperationsConsumer.FailPoint;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.CloseHelper;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -166,11 +165,10 @@ final class AnswerWriter implements AutoCloseable
             .map((info) -> new TopicPartition(info.topic(), info.partition())).toList();
         final String prefix = source.partition() + "@";
         final NavigableSet<Long> answered = new TreeSet<>();
-        try (Admin admin = KafkaClients.admin(configuration);
-            TopicTailReader tails = new TopicTailReader(configuration))
+        try (TopicTailReader tails = new TopicTailReader(configuration))
         {
             final Map<TopicPartition, Long> ends =
-                new EndOffsetResolver(admin, tails, clock).await(partitions, listener);
+                new EndOffsetResolver(configuration, tails, clock).await(partitions, listener);
             for (final TopicPartition partition : partitions)
             {
                 tails.readSince(partition, earlier.intent.oldestMs(), ends.get(partition), (answer) ->

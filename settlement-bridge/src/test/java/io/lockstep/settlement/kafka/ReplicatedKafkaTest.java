@@ -42,7 +42,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Three real brokers. Broker 1 leads the topic that a test disturbs, and broker 2 leads the others. */
 @Tag("system")
-@Tag("slow")
 @Timeout(180)
 class ReplicatedKafkaTest
 {
@@ -161,6 +160,7 @@ class ReplicatedKafkaTest
     }
 
     @Test
+    @Tag("slow")
     void shouldNotRepeatBalancesThatASlowFollowerKeepsAboveTheHighWatermark() throws Exception
     {
         shouldNotRepeatRecordsAboveTheHighWatermark(BALANCE_EVENTS, "first");
@@ -168,6 +168,7 @@ class ReplicatedKafkaTest
 
     @ParameterizedTest
     @CsvSource({"engine.outputs, first", "engine.outputs, second", "balance.events, second"})
+    @Tag("slow")
     void shouldNotRepeatRecordsAboveTheHighWatermark(final String topic, final String nextOwner) throws Exception
     {
         final KafkaSink sink = beginWith(topic);
@@ -208,6 +209,7 @@ class ReplicatedKafkaTest
 
     /** The leader has the records and no follower has. They are truncated, and must be written again. */
     @Test
+    @Tag("slow")
     void shouldWriteAgainTheRecordsThatANewLeaderTruncates() throws Exception
     {
         final KafkaSink sink = beginWith(ENGINE_OUTPUTS);
@@ -223,6 +225,7 @@ class ReplicatedKafkaTest
 
     /** A request of the closed session is still in the network when the same bridge starts again. */
     @Test
+    @Tag("slow")
     void shouldNotRepeatRecordsThatArriveAfterARestart() throws Exception
     {
         final KafkaSink sink = beginWith(ENGINE_OUTPUTS);
@@ -237,6 +240,7 @@ class ReplicatedKafkaTest
     }
 
     @Test
+    @Tag("slow")
     void shouldHaltAtTopicsWithFewerReplicasThanConfigured() throws Exception
     {
         kafka.create(BALANCE_EVENTS, KafkaTopics.BALANCE_PARTITIONS, 1, 2);
@@ -250,6 +254,7 @@ class ReplicatedKafkaTest
     }
 
     @Test
+    @Tag("slow")
     void shouldCorrectSettingsUnderWhichAnAcknowledgedRecordIsLost() throws Exception
     {
         kafka.create(ENGINE_OUTPUTS, 1, 1, 2, 3);
@@ -267,6 +272,7 @@ class ReplicatedKafkaTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFindABrokerWhoseClockIsOff() throws Exception
     {
         final SettlementConfiguration configuration = TestConfiguration.with("kafka.bootstrap", kafka.bootstrap());
