@@ -34,6 +34,7 @@ healthy:
   lockstep_disk_free_bytes{instance="n0",folder="data.dir"}: 900000000000-1000000x400
   lockstep_disk_size_bytes{instance="n0",folder="data.dir"}: 1000000000000x400
   lockstep_disk_guard{instance="n0"}: '0x400'
+  lockstep_history_missing_bytes{instance="n0"}: '0x400'
   lockstep_settlement_lag_seconds{instance="n0"}: 1x400
   lockstep_settlement_lag_limit_seconds{instance="n0"}: '0x400'
   lockstep_bridge_event_seq{instance="b",stage="kafka"}: 0+15000x400
