@@ -84,6 +84,12 @@ abstract class RecordedRequestsFixture extends ReleasedExchangeFixture
 
     void assertAnswers(final String part) throws Exception
     {
+        assertAnswers(part, List.of());
+    }
+
+    /** @param corrections the differences that correct a wrong answer of the release. */
+    void assertAnswers(final String part, final List<String> corrections) throws Exception
+    {
         final List<Map<String, Object>> steps = ((List<?>)recorded.get(part)).stream().map(Json::asObject).toList();
         assertFalse(steps.isEmpty(), part);
         final List<String> names = IntStream.range(0, steps.size()).mapToObj((i) -> part + ", " + i + ": " +
@@ -101,7 +107,7 @@ abstract class RecordedRequestsFixture extends ReleasedExchangeFixture
         {
             answers.compare(names.get(i), answer(steps.get(i)));
         }
-        answers.assertEqualBut(List.of());
+        answers.assertEqualBut(corrections);
     }
 
     private Map<String, Object> answer(final Map<String, Object> step) throws Exception

@@ -40,6 +40,34 @@ class ReleasedSiteTest extends RecordedRequestsFixture
     private static final Path JARS =
         Path.of("..", "..", "client-gateway", "client", "src", "test", "resources", "released", "f9d01ff7");
     private static final long TRADER_TIMEOUT_MS = 300_000;
+    /** Asked for the OrderID that FIX reports for a chain, 0.7.0 returned its first order instead of its last. */
+    private static final List<String> CORRECTED_CHAINS = Stream.concat(
+        corrected(40, 259,
+        "orderId: was 259, is 261",
+        "clientOrderId: was a-chain-1, is a-chain-2",
+        "price: was 98.00, is 99.00",
+        "origQty: was 10.000, is 8.000",
+        "executedQty: was 4.000, is 0.000",
+        "cummulativeQuoteQty: was 392.00000000, is 0.00000000",
+        "time: was 1798800814247, is 1798800814843",
+        "updateTime: was 1798800814843, is 1798800814953",
+        "workingTime: was 1798800814247, is 1798800814843"),
+        corrected(78, 31575653554084L,
+        "orderId: was 31575653554084, is 31575653554086",
+        "clientOrderId: was b-chain-1, is b-chain-2",
+        "price: was 98.00, is 99.00",
+        "origQty: was 10.000, is 8.000",
+        "executedQty: was 4.000, is 0.000",
+        "cummulativeQuoteQty: was 392.00000000, is 0.00000000",
+        "time: was 1798801329478, is 1798801329720",
+        "updateTime: was 1798801329720, is 1798801329802",
+        "workingTime: was 1798801329478, is 1798801329720")).toList();
+
+    private static Stream<String> corrected(final int step, final long orderId, final String... fields)
+    {
+        return Stream.of(fields).map((field) ->
+            "from the store, " + step + ": GET /api/v3/order?symbol=HISUSDT&orderId=" + orderId + " body " + field);
+    }
 
     @Test
     void shouldOpenTradeOnAndRestore() throws Exception
@@ -50,7 +78,7 @@ class ReleasedSiteTest extends RecordedRequestsFixture
         // A start is slow, so one run reports the differences of all parts.
         assertAll(
             this::assertTables,
-            () -> assertAnswers("from the store"),
+            () -> assertAnswers("from the store", CORRECTED_CHAINS),
             () -> assertAnswers("at opening"),
             () -> assertAnswers("state of levels 5 to 7"),
             () -> assertAnswers("state of level 8"),
