@@ -117,7 +117,7 @@ final class BookkeepingFirm
         assertEquals(orderIds.computeIfAbsent(clientOrderId, (id) -> orderId), orderId, clientOrderId + " is doubled");
     }
 
-    /** Call it once nobody trades with this firm any more. */
+    /** Call it once the counterparty has stopped trading. */
     void assertBooksEqualTheExchanges()
     {
         Await.until(() -> "the position " + position + " in " + client.balances(), () ->
