@@ -124,6 +124,18 @@ class CapacityTest
         }
     }
 
+    /** The ingress checks only the command's level, so a later limit depends on this check of the core. */
+    @Test
+    void shouldRejectALimitAboveTheFeatureLevel()
+    {
+        final ServiceFixture early = new ServiceFixture().startEmpty();
+        early.send(early.genesisAtFirstLevel());
+        early.events.beginCommand(early.core.nowNs());
+
+        assertEquals(io.lockstep.core.types.RejectCode.INVALID_REFERENCE_DATA,
+            early.core.capacities().setLimit(TRANSFER_CAPACITY.value(), 5_000).code());
+    }
+
     @Test
     void shouldKeepBothInTheSnapshotAndTheStateHash()
     {
