@@ -399,7 +399,7 @@ groups:
       description: At the limit the process can neither accept connections nor open files. Raise LimitNOFILE in its systemd unit.
       runbook: docs/reference/alerts.md#lockstepfilesnearlimit
   - alert: LockstepSnapshotOld
-    expr: (lockstep_snapshot_age_seconds or time() - process_start_time_seconds) > 2 * lockstep_snapshot_interval_seconds and lockstep_snapshot_interval_seconds > 0
+    expr: (lockstep_snapshot_age_seconds or lockstep_replay_age_seconds) > 2 * lockstep_snapshot_interval_seconds and lockstep_snapshot_interval_seconds > 0
     for: 10m
     labels:
       severity: warning

@@ -407,7 +407,7 @@ alerts:
   severity: warning
   for: 10m
   expr: >-
-    (lockstep_snapshot_age_seconds or time() - process_start_time_seconds) > 2 * lockstep_snapshot_interval_seconds
+    (lockstep_snapshot_age_seconds or lockstep_replay_age_seconds) > 2 * lockstep_snapshot_interval_seconds
     and lockstep_snapshot_interval_seconds > 0
   summary: Node {{ $labels.instance }} has taken no snapshot for {{ $value | humanizeDuration }}.
   meaning: A restart replays the log since the last snapshot, so recovery time is growing.

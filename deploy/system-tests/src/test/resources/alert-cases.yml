@@ -70,6 +70,7 @@ healthy:
   process_open_fds{instance="n0"}: 100x400
   process_max_fds{instance="n0"}: 1000x400
   lockstep_snapshot_age_seconds{instance="n0"}: 3000x400
+  lockstep_replay_age_seconds{instance="n0"}: 3000x400
   lockstep_snapshot_interval_seconds{instance="n0"}: 3600x400
   lockstep_snapshot_failures_total{instance="n0"}: '0x400'
   lockstep_storage_repair_age_seconds{instance="n0"}: 3600x400
@@ -198,7 +199,7 @@ cases:
 - alert: LockstepSnapshotOld
   series: {'lockstep_snapshot_age_seconds{instance="n0"}': 7300x400}
 - alert: LockstepSnapshotOld # there never was one
-  series: {'lockstep_snapshot_age_seconds{instance="n0"}': _x400, 'process_start_time_seconds{instance="n0"}': -8000x400}
+  series: {'lockstep_snapshot_age_seconds{instance="n0"}': _x400, 'lockstep_replay_age_seconds{instance="n0"}': 8000x400}
 - alert: LockstepNodeRepaired
   series: {'lockstep_storage_repair_age_seconds{instance="n0"}': 60x400}
 - alert: LockstepStorageDamaged

@@ -334,12 +334,13 @@ public final class ExchangeNode implements AutoCloseable
         if (SnapshotMode.PAUSE == configuration.upkeep().snapshotMode())
         {
             return new SnapshotScheduler(
-                intervalNs, trigger::take, this::isLeader, snapshots::ageNs, counters::requestSnapshot);
+                intervalNs, trigger::take, this::isLeader, snapshots::replayAgeNs, counters::requestSnapshot);
         }
         // Stagger the nodes by id, so that they rarely take snapshots at the same time.
         final long earlierNs = intervalNs / 4 * configuration.nodeId() / configuration.members().size();
         return new SnapshotScheduler(
-            intervalNs - earlierNs, trigger::take, status::isStarted, snapshots::ageNs, backgroundSnapshot::request);
+            intervalNs - earlierNs, trigger::take, status::isStarted, snapshots::replayAgeNs,
+            backgroundSnapshot::request);
     }
 
     private boolean isLeader()

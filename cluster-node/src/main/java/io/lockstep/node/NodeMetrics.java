@@ -101,6 +101,8 @@ final class NodeMetrics
         "Chain hash mismatches with other nodes. Any value above 0 means that replicas have diverged.");
     private static final Metric SNAPSHOT_AGE = LIST.gauge(
         "lockstep_snapshot_age_seconds", "Age of the latest snapshot, from which a restart would recover.");
+    private static final Metric REPLAY_AGE = LIST.gauge("lockstep_replay_age_seconds",
+        "Age of the oldest log entry that a restart would replay, also if there is no snapshot.");
     private static final Metric SNAPSHOT_INTERVAL =
         LIST.gauge("lockstep_snapshot_interval_seconds", "Value of snapshot.interval.minutes; 0 if disabled.");
     private static final Metric SNAPSHOT_FAILURES = LIST.counter("lockstep_snapshot_failures_total",
@@ -214,6 +216,7 @@ final class NodeMetrics
         scrape.add(EVENT_SEQ, status.eventSeq());
         scrape.add(LOG_POSITION, status.logPosition());
         scrape.add(SNAPSHOT_INTERVAL, snapshotIntervalSeconds);
+        scrape.add(REPLAY_AGE, TimeUnit.NANOSECONDS.toSeconds(snapshots.replayAgeNs()));
         final long snapshotAgeSeconds = snapshots.ageSeconds();
         if (LatestSnapshotTracker.NONE != snapshotAgeSeconds)
         {

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Tracks the position and age of the latest snapshot in the node's recording log, which omits failed snapshots. The
- * file is reread only when the snapshot count changes. Thread-safe.
+ * file is reread only when the snapshot count changes, and until it lists a term. Thread-safe.
  */
 public final class LatestSnapshotTracker
 {
@@ -23,7 +23,8 @@ public final class LatestSnapshotTracker
     private long countWhenRead = UNREAD;
     private long logPosition = NONE;
     private long recordingId = NONE;
-    private long takenAtNs;
+    /** When the latest snapshot was taken. Without one, when the log began. */
+    private long replayStartNs = System.nanoTime();
 
     public LatestSnapshotTracker(final File clusterDir, final LongSupplier snapshotCount)
     {
@@ -53,16 +54,17 @@ public final class LatestSnapshotTracker
         return position;
     }
 
-    public synchronized long ageNs()
+    /** The age of the oldest log entry that a restart would replay. It does not begin anew with the process. */
+    public synchronized long replayAgeNs()
     {
         refresh();
-        return NONE == logPosition ? NONE : System.nanoTime() - takenAtNs;
+        return System.nanoTime() - replayStartNs;
     }
 
-    public long ageSeconds()
+    /** The age of the snapshot. */
+    public synchronized long ageSeconds()
     {
-        final long ageNs = ageNs();
-        return NONE == ageNs ? NONE : TimeUnit.NANOSECONDS.toSeconds(ageNs);
+        return NONE == logPosition() ? NONE : TimeUnit.NANOSECONDS.toSeconds(replayAgeNs());
     }
 
     private void refresh()
@@ -79,11 +81,16 @@ public final class LatestSnapshotTracker
             {
                 logPosition = snapshot.logPosition;
                 recordingId = snapshot.recordingId;
+            }
+            final RecordingLog.Entry start = null != snapshot ? snapshot : recordingLog.entries().stream()
+                .filter((entry) -> RecordingLog.ENTRY_TYPE_TERM == entry.type).findFirst().orElse(null);
+            if (null != start)
+            {
                 // Read the wall clock once, so that a later clock step does not change the age.
                 final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-                takenAtNs = System.nanoTime() - Math.max(0, nowNs - snapshot.timestamp);
+                replayStartNs = System.nanoTime() - Math.max(0, nowNs - start.timestamp);
+                countWhenRead = count;
             }
         }
-        countWhenRead = count;
     }
 }

@@ -18,11 +18,10 @@ public final class SnapshotScheduler extends StoppableLoop
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final long startNs = System.nanoTime();
     private final long intervalNs;
     private final BooleanSupplier isWantedNow;
     private final BooleanSupplier mayAsk;
-    private final LongSupplier snapshotAgeNs;
+    private final LongSupplier replayAgeNs;
     private final BooleanSupplier request;
     private long requestedNs;
     private boolean isWanted;
@@ -31,23 +30,23 @@ public final class SnapshotScheduler extends StoppableLoop
      * @param intervalNs the time between snapshots; 0 to take them only on demand.
      * @param isWantedNow whether the operator has asked for a snapshot since the last call.
      * @param mayAsk whether this node may request snapshots now.
-     * @param snapshotAgeNs the age of the latest snapshot, or {@link LatestSnapshotTracker#NONE}.
+     * @param replayAgeNs the age of the latest snapshot, or of the log if there is none.
      * @param request requests a snapshot; returns false if that is not possible now.
      */
     public SnapshotScheduler(
         final long intervalNs,
         final BooleanSupplier isWantedNow,
         final BooleanSupplier mayAsk,
-        final LongSupplier snapshotAgeNs,
+        final LongSupplier replayAgeNs,
         final BooleanSupplier request)
     {
         super("snapshot-schedule");
         this.intervalNs = intervalNs;
         this.isWantedNow = isWantedNow;
         this.mayAsk = mayAsk;
-        this.snapshotAgeNs = snapshotAgeNs;
+        this.replayAgeNs = replayAgeNs;
         this.request = request;
-        requestedNs = startNs - intervalNs;
+        requestedNs = System.nanoTime() - intervalNs;
     }
 
     @Override
@@ -90,13 +89,7 @@ public final class SnapshotScheduler extends StoppableLoop
     /** A failed snapshot is retried only after a full interval, because each attempt is expensive. */
     private boolean isDue(final long nowNs)
     {
-        return intervalNs > 0 && nowNs - requestedNs >= intervalNs && ageNs(nowNs) >= intervalNs;
-    }
-
-    private long ageNs(final long nowNs)
-    {
-        final long ageNs = snapshotAgeNs.getAsLong();
-        return LatestSnapshotTracker.NONE == ageNs ? nowNs - startNs : ageNs;
+        return intervalNs > 0 && nowNs - requestedNs >= intervalNs && replayAgeNs.getAsLong() >= intervalNs;
     }
 
     @Override

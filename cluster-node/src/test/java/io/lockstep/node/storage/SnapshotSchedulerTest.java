@@ -1,6 +1,13 @@
 package io.lockstep.node.storage;
 
+import io.aeron.cluster.RecordingLog;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.File;
+import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,12 +63,24 @@ class SnapshotSchedulerTest
         assertEquals(1, requestsAt(10 * INTERVAL_NS + 1));
     }
 
-    @Test
-    void shouldCountFromTheStartWhenThereIsNone()
+    @ParameterizedTest
+    @CsvSource({"59, 0", "61, 1"})
+    void shouldCountFromTheFirstTermAfterARestartWithoutASnapshot(
+        final long logAgeMinutes, final int requests, @TempDir final File clusterDir)
     {
-        ageNs = LatestSnapshotTracker.NONE;
-        assertEquals(0, requestsAt(INTERVAL_NS / 2));
-        assertEquals(1, requestsAt(2 * INTERVAL_NS));
+        final LatestSnapshotTracker snapshots = new LatestSnapshotTracker(clusterDir, () -> 0);
+        final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+        try (RecordingLog log = new RecordingLog(clusterDir, true))
+        {
+            assertEquals(LatestSnapshotTracker.NONE, snapshots.logPosition());
+            log.appendTerm(0, 0, 0, nowNs - TimeUnit.MINUTES.toNanos(logAgeMinutes));
+            log.appendTerm(0, 1, 4096, nowNs);
+        }
+
+        ageNs = snapshots.replayAgeNs();
+
+        assertEquals(requests, requestsAt(1));
+        assertEquals(LatestSnapshotTracker.NONE, snapshots.ageSeconds());
     }
 
     @Test
