@@ -68,8 +68,10 @@ public enum Feature
     INCLUDED_LEVELS(9),
     /** Maker protections, dead man's switches, bars, claims of a restore and raises of the level have an event. */
     RECORDED_SETTINGS(9),
-    /** A closed order remembers its place in a chain. */
+    /** A closed order remembers its place in a chain and in a list, and its display quantity. */
     KNOWN_CHAIN_ROLES(9),
+    /** A long list of accounts is packed, so that the log always has room for the id of a session's secret. */
+    PACKED_ACCOUNTS(9),
     /** The id of an order that has traded stays taken for a fixed time after the order's eviction. */
     TRADED_IDS(9),
     /** A copy without a verdict changes no later order with the same id, and repeats no rejected move. */

@@ -29,6 +29,7 @@ public final class ChallengeAuthenticator implements Authenticator
 {
     private static final Logger LOG = LoggerFactory.getLogger(ChallengeAuthenticator.class);
     private static final int NONCE_LENGTH = 32;
+    /** Aeron's limit for an encoded principal, which a long list of accounts can fill. */
     private static final int MAX_PRINCIPAL_LENGTH = 4 * 1024;
     private static final int MAX_PENDING = 1024;
     private static final long PENDING_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
@@ -89,8 +90,7 @@ public final class ChallengeAuthenticator implements Authenticator
                 new String(encodedCredentials, StandardCharsets.US_ASCII);
             final Pending pending = new Pending(RejectedLogonLog.printable(id), principals.get(id), nowMs);
             random.nextBytes(pending.nonce);
-            if (null != featureLevel && Feature.PROOF_OF_SENDER.isOn(featureLevel.getAsLong()) &&
-                hasRoom(pending.entry))
+            if (isOn(Feature.PROOF_OF_SENDER) && hasRoomForProof(pending.entry))
             {
                 ProofLogon.markAsOffer(pending.nonce);
             }
@@ -98,10 +98,15 @@ public final class ChallengeAuthenticator implements Authenticator
         }
     }
 
-    /** Aeron limits an encoded principal to 4 KiB, which a long list of accounts can fill. */
-    private static boolean hasRoom(final Principals.Entry entry)
+    private boolean isOn(final Feature feature)
     {
-        return null == entry || entry.principal().encode(new byte[SessionKey.LENGTH]).length <= MAX_PRINCIPAL_LENGTH;
+        return null != featureLevel && feature.isOn(featureLevel.getAsLong());
+    }
+
+    private boolean hasRoomForProof(final Principals.Entry entry)
+    {
+        return null == entry || isOn(Feature.PACKED_ACCOUNTS) ||
+            entry.principal().encode(new byte[SessionKey.LENGTH]).length <= MAX_PRINCIPAL_LENGTH;
     }
 
     @Override
@@ -154,22 +159,34 @@ public final class ChallengeAuthenticator implements Authenticator
         }
         if (hasProof)
         {
-            return encode(entry, ProofLogon.sessionKey(secret, challenge, response));
+            return fitting(entry, encode(entry, ProofLogon.sessionKey(secret, challenge, response)));
         }
         if (entry.requiresProof() && null != featureLevel)
         {
             LOG.warn("rejected a logon of {}, which requires proof of sender: {}", entry.principal().id(),
                 ProofLogon.isOffer(challenge) ? "its client declined the proof" :
-                hasRoom(entry) ? "the cluster is below feature level 7" : "its list of accounts is too long");
+                hasRoomForProof(entry) ? "the cluster is below feature level 7" : "its list of accounts is too long");
             return null;
         }
-        return ProofLogon.isOffer(challenge) ? encode(entry, new byte[0]) : entry.principal().encode();
+        return fitting(entry, ProofLogon.isOffer(challenge) ? encode(entry, new byte[0]) : entry.principal().encode());
+    }
+
+    /** Returns null if the log cannot hold the principal. Aeron would throw on it in every duty cycle. */
+    private static byte[] fitting(final Principals.Entry entry, final byte[] encodedPrincipal)
+    {
+        if (encodedPrincipal.length <= MAX_PRINCIPAL_LENGTH)
+        {
+            return encodedPrincipal;
+        }
+        LOG.warn("rejected a logon of {}, which takes {} bytes with its accounts; the limit is {}. Use ranges of ids",
+            entry.principal().id(), encodedPrincipal.length, MAX_PRINCIPAL_LENGTH);
+        return null;
     }
 
     /** Returns the entry whose secret has made the response, or null. */
     private Principals.Entry issuedEntry(final Pending pending, final byte[] response)
     {
-        if (null == featureLevel || !Feature.SECRET_IDS.isOn(featureLevel.getAsLong()))
+        if (!isOn(Feature.SECRET_IDS))
         {
             return null;
         }
@@ -188,8 +205,12 @@ public final class ChallengeAuthenticator implements Authenticator
     private byte[] encode(final Principals.Entry entry, final byte[] sessionKey)
     {
         final byte[] withSecretId = entry.principal().encode(sessionKey, entry.secretId());
-        return null != featureLevel && Feature.SECRET_IDS.isOn(featureLevel.getAsLong()) &&
-            withSecretId.length <= MAX_PRINCIPAL_LENGTH ? withSecretId : entry.principal().encode(sessionKey);
+        if (isOn(Feature.SECRET_IDS) && withSecretId.length <= MAX_PRINCIPAL_LENGTH)
+        {
+            return withSecretId;
+        }
+        return isOn(Feature.PACKED_ACCOUNTS) ?
+            entry.principal().encodePacked(sessionKey, entry.secretId()) : entry.principal().encode(sessionKey);
     }
 
     @Override

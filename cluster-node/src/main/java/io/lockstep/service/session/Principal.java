@@ -15,12 +15,16 @@ import io.lockstep.sbe.proof.SessionKey;
  * The log carries it as ASCII text {@code <id>;<ROLE,ROLE>;<account,first-last,…>}, so every node authorises the same
  * commands. A session with proof of sender appends {@code ;<session key in hex>}, so a replay of the log needs no
  * secret. The key is empty if the client declined the proof. From feature level 8 on, {@code ;<secret id>} follows, and
- * for an issued principal {@code ;<time of issue>}. Immutable.
+ * for an issued principal {@code ;<time of issue>}. From feature level 9 on, a list of accounts that is too long begins
+ * with {@code #}, and has its ids in base 36. Immutable.
  */
 public final class Principal
 {
     public static final int SECRET_ID_LENGTH = 16;
     private static final long NOT_ISSUED = -1;
+    private static final String PACKED_MARK = "#";
+    private static final int DECIMAL_RADIX = 10;
+    private static final int PACKED_RADIX = 36;
     /** A principal without any rights. */
     public static final Principal NOBODY = new Principal("", 0, new long[0], false, null, "", NOT_ISSUED);
 
@@ -73,7 +77,8 @@ public final class Principal
             if ((4 == parts.length || !secretId.isEmpty()) &&
                 (parts[3].isEmpty() || 2 * SessionKey.LENGTH == parts[3].length()))
             {
-                final Principal bare = of(parts[0], parts[1], parts[2]);
+                final Principal bare = parts[2].startsWith(PACKED_MARK) ?
+                    of(parts[0], parts[1], parts[2].substring(1), PACKED_RADIX) : of(parts[0], parts[1], parts[2]);
                 return new Principal(bare.id, bare.roles, bare.accountRanges, true,
                     parts[3].isEmpty() ? null : new SessionKey(HexFormat.of().parseHex(parts[3])), secretId,
                     6 == parts.length ? Long.parseLong(parts[5]) : NOT_ISSUED);
@@ -94,6 +99,11 @@ public final class Principal
      */
     public static Principal of(final String id, final String roles, final String accounts)
     {
+        return of(id, roles, accounts, DECIMAL_RADIX);
+    }
+
+    private static Principal of(final String id, final String roles, final String accounts, final int radix)
+    {
         if (!id.matches("[!-~&&[^:;]]{1,64}"))
         {
             throw new IllegalArgumentException(
@@ -108,8 +118,8 @@ public final class Principal
         for (final String range : accounts.isBlank() ? new String[0] : accounts.split(",", -1))
         {
             final String[] ends = range.strip().split("-", -1);
-            final long first = Long.parseLong(ends[0]);
-            final long last = Long.parseLong(ends[ends.length - 1]);
+            final long first = Long.parseLong(ends[0], radix);
+            final long last = Long.parseLong(ends[ends.length - 1], radix);
             if (ends.length > 2 || first < 1 || last < first)
             {
                 throw new IllegalArgumentException("accounts must be ids or first-last, from 1: " + range);
@@ -174,6 +184,11 @@ public final class Principal
     /** Returns {@code <id>;<ROLE,ROLE>;<accounts>} in ASCII. */
     public byte[] encode()
     {
+        return text(DECIMAL_RADIX).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private String text(final int radix)
+    {
         final StringBuilder text = new StringBuilder(id).append(';');
         char separator = 0;
         for (final Role role : Role.values())
@@ -184,15 +199,18 @@ public final class Principal
                 separator = ',';
             }
         }
-        text.append(';');
+        text.append(';').append(PACKED_RADIX == radix ? PACKED_MARK : "");
         separator = 0;
         for (int i = 0; i < accountRanges.length; i += 2)
         {
-            final boolean isOne = accountRanges[i] == accountRanges[i + 1];
-            append(text, separator, isOne ? "" + accountRanges[i] : accountRanges[i] + "-" + accountRanges[i + 1]);
+            append(text, separator, Long.toString(accountRanges[i], radix));
+            if (accountRanges[i] != accountRanges[i + 1])
+            {
+                append(text, '-', Long.toString(accountRanges[i + 1], radix));
+            }
             separator = ',';
         }
-        return text.toString().getBytes(StandardCharsets.US_ASCII);
+        return text.toString();
     }
 
     /**
@@ -202,14 +220,24 @@ public final class Principal
      */
     public byte[] encode(final byte[] sessionKey)
     {
-        return (new String(encode(), StandardCharsets.US_ASCII) + ';' + HexFormat.of().formatHex(sessionKey))
-            .getBytes(StandardCharsets.US_ASCII);
+        return (text(DECIMAL_RADIX) + ';' + HexFormat.of().formatHex(sessionKey)).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** As {@link #encode(byte[])}, with the id of the secret that the client has proved. It needs feature level 8. */
     public byte[] encode(final byte[] sessionKey, final String idOfSecret)
     {
-        return (new String(encode(sessionKey), StandardCharsets.US_ASCII) + ';' + idOfSecret +
+        return encode(DECIMAL_RADIX, sessionKey, idOfSecret);
+    }
+
+    /** As {@link #encode(byte[], String)}, with shorter account ids. It needs feature level 9. */
+    public byte[] encodePacked(final byte[] sessionKey, final String idOfSecret)
+    {
+        return encode(PACKED_RADIX, sessionKey, idOfSecret);
+    }
+
+    private byte[] encode(final int radix, final byte[] sessionKey, final String idOfSecret)
+    {
+        return (text(radix) + ';' + HexFormat.of().formatHex(sessionKey) + ';' + idOfSecret +
             (isIssued() ? ";" + issuedTimeNs : "")).getBytes(StandardCharsets.US_ASCII);
     }
 

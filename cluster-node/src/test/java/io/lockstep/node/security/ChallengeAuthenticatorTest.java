@@ -28,7 +28,10 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -283,6 +286,42 @@ class ChallengeAuthenticatorTest implements SessionProxy
 
         authenticator = ChallengeAuthenticator.ofArchive(principals);
         assertEquals("strict;ADMIN;", logOn(proving("strict")), "an archive takes no commands");
+    }
+
+    /** Aeron has room for 4,096 bytes. In decimal, the lists take 4,044, 4,080 and 4,200 of them. */
+    @ParameterizedTest
+    @CsvSource({"672, true", "678, true", "678, false", "698, true"})
+    void shouldEndTheSessionOfALongListOfAccountsWithItsSecret(final int count, final boolean hasProof)
+        throws IOException
+    {
+        final String fields = "roles=TRADER accounts=" + accounts(count);
+        principals = withFirm(fields);
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> 9);
+
+        final byte[] logged = logOn(hasProof ? proving("firm") : plain("firm")).getBytes(StandardCharsets.US_ASCII);
+
+        final Principal session = Principal.decode(logged);
+        assertTrue(logged.length <= 4096, logged.length + " bytes");
+        assertArrayEquals(principals.get("firm").principal().encode(), session.encode());
+        assertEquals(hasProof, null != session.sessionKey());
+        assertTrue(principals.admits(session));
+        assertFalse(withFirm(fields + " secret=" + "A".repeat(43) + '=').admits(session));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 678, false", "8, 698, true", "9, 2000, true"})
+    void shouldRejectAListOfAccountsThatTheLogCannotHold(final int level, final int count, final boolean isRejected)
+        throws IOException
+    {
+        principals = withFirm("roles=TRADER accounts=" + accounts(count));
+        authenticator = ChallengeAuthenticator.ofCluster(principals, () -> level);
+
+        assertEquals(isRejected ? "rejected" : "firm;TRADER;" + accounts(count), logOn(plain("firm")));
+    }
+
+    private static String accounts(final int count)
+    {
+        return IntStream.range(0, count).mapToObj((i) -> "" + (10_000 + 2 * i)).collect(Collectors.joining(","));
     }
 
     @Test
