@@ -2,6 +2,7 @@ package io.lockstep.settlement.loss;
 
 import io.lockstep.client.AccountRequest;
 import io.lockstep.client.ExchangeCommands;
+import io.lockstep.sbe.LimitKind;
 import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.proof.RestoreToken;
@@ -36,6 +37,8 @@ final class CorrectionApplier
     private final String requestedBy;
     private final Map<Long, SettlementEvent> keyEvents = new HashMap<>();
     private RestrictionTracker restrictions;
+    /** The lost change of the transfer capacity, until a correction has needed it. */
+    private Correction capacityChange;
     private long lastSentSeq;
     private long clusterTimeNs;
 
@@ -60,6 +63,9 @@ final class CorrectionApplier
         loadKeyEvents(record);
         restrictions = restored.restrictionsSince(record);
         final List<String> ids = log.openIds();
+        capacityChange = ids.stream().filter(keptIds::contains).map(log::correction)
+            .filter((it) -> CorrectionAction.SET_LIMIT == it.action())
+            .filter((it) -> LimitKind.TRANSFER_CAPACITY.name().equals(it.subject())).findFirst().orElse(null);
         final Map<CorrectionLog.Outcome, Integer> counts = new EnumMap<>(CorrectionLog.Outcome.class);
         try
         {
@@ -186,7 +192,8 @@ final class CorrectionApplier
         else
         {
             final boolean keepsStatus = restrictions.isLiftedBy(correction);
-            final Reply result = call(reason, keepsStatus ? (to) -> setFeeGroup(to, correction) : command(correction));
+            final Reply result =
+                callWithRoom(reason, keepsStatus ? (to) -> setFeeGroup(to, correction) : command(correction));
             outcome = outcome(correction, result);
             detail = RejectCode.NONE != result.rejectCode() ? result.rejectCode().name() :
                 keepsStatus ? STATUS_KEPT : "";
@@ -197,6 +204,19 @@ final class CorrectionApplier
         }
         log.add(id, outcome, requestedBy, detail);
         return outcome;
+    }
+
+    /** Limits are repeated last, because a lower one would reject corrections. A higher one may be needed earlier. */
+    private Reply callWithRoom(final String reason, final ToLongFunction<ExchangeCommands> command) throws IOException
+    {
+        final Reply reply = call(reason, command);
+        if (RejectCode.BUSY != reply.rejectCode() || null == capacityChange)
+        {
+            return reply;
+        }
+        call(REASON_PREFIX + " room for the corrections", command(capacityChange));
+        capacityChange = null;
+        return call(reason, command);
     }
 
     private ToLongFunction<ExchangeCommands> command(final Correction it) throws IOException

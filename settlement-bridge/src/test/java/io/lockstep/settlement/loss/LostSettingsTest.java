@@ -1,6 +1,7 @@
 package io.lockstep.settlement.loss;
 
 import io.lockstep.client.DirectClients;
+import io.lockstep.client.ExchangeCommands;
 import io.lockstep.client.event.EventType;
 import io.lockstep.client.event.EventView;
 import io.lockstep.core.command.CancelAllAfter;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -182,6 +184,38 @@ class LostSettingsTest
         }
     }
 
+    @Test
+    void shouldMakeRoomForTheDepositsThatFollowedALostRaiseOfTheCapacity() throws IOException
+    {
+        setUp(FeatureLevel.LATEST);
+        final long capacity = LimitKind.TRANSFER_CAPACITY.min();
+        send(restored, (to) -> to.setLimit(LimitKind.TRANSFER_CAPACITY, capacity));
+        send(original, (to) -> to.setLimit(LimitKind.TRANSFER_CAPACITY, capacity));
+        send(original, (to) -> to.setLimit(LimitKind.TRANSFER_CAPACITY, 2 * capacity));
+        try (CommandSender cashier = new CommandSender((listener) -> DirectClients.connect(original, listener)))
+        {
+            for (int i = 0; i <= capacity; i++)
+            {
+                final String transferId = "lost-" + i;
+                assertEquals(RejectCode.NONE, cashier.send((to) -> to.deposit(alice, 1, 1, transferId)).rejectCode());
+            }
+        }
+        try (RestoreFixture restore = new RestoreFixture(directory, original, restored, 0))
+        {
+            assertEquals(List.of(), restore.apply(restore.recordAll()));
+
+            assertEquals(Map.of("limit " + LimitKind.TRANSFER_CAPACITY.value(), 2 * capacity), settings());
+        }
+    }
+
+    private static void send(final SteppedExchange exchange, final ToLongFunction<ExchangeCommands> command)
+    {
+        try (CommandSender operator = new CommandSender((listener) -> DirectClients.connect(exchange, listener)))
+        {
+            assertEquals(RejectCode.NONE, operator.send(command).rejectCode());
+        }
+    }
+
     private void limitMessages(final String keyName, final int messagesPerSecond)
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
@@ -231,10 +265,7 @@ class LostSettingsTest
     void shouldRaiseTheLevelOfABackupBeforeTheSettingsThatNeedIt() throws IOException
     {
         setUp(8);
-        try (CommandSender operator = new CommandSender((listener) -> DirectClients.connect(original, listener)))
-        {
-            assertEquals(RejectCode.NONE, operator.send((to) -> to.setFeatureLevel(9)).rejectCode());
-        }
+        send(original, (to) -> to.setFeatureLevel(9));
         protect(original, alice, 5);
         try (RestoreFixture restore = new RestoreFixture(directory, original, restored, 0))
         {
