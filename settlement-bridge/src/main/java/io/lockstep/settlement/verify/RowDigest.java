@@ -14,6 +14,7 @@ final class RowDigest
 {
     /** The rows of filled_buckets name no event, and count towards this one. */
     static final long NO_SEQ = 1;
+    static final String UNDECIDED = "only counted";
 
     private static final int SPANS = 256;
     private static final Set<Table> OVERWRITTEN =
@@ -119,9 +120,13 @@ final class RowDigest
         }
     }
 
-    /** @param mayBeFilled whether the store may since have gained the rows that it lacked. */
-    void reportSurplus(final RowDigest found, final Table table, final boolean mayBeFilled, final Check check)
+    /**
+     * @param mayBeFilled whether the store may since have gained the rows that it lacked.
+     * @return how many of the found rows are undecided. Their span has lost or gained rows, so its hash proves nothing.
+     */
+    long reportSurplus(final RowDigest found, final Table table, final boolean mayBeFilled, final Check check)
     {
+        long undecidedRows = 0;
         for (int i = 0; i < SPANS; i++)
         {
             final Span wanted = null == spans[i] ? new Span() : spans[i];
@@ -134,7 +139,16 @@ final class RowDigest
                 check.tally("surplus", surplus);
                 check.fail("at least " + surplus + " of " + rowsOf(table, i) + " match no event");
             }
+            else if (actual.rows != wanted.rows || actual.hashSum != wanted.hashSum)
+            {
+                undecidedRows += actual.rows;
+            }
         }
+        if (undecidedRows > 0)
+        {
+            check.tally(UNDECIDED, undecidedRows);
+        }
+        return undecidedRows;
     }
 
     /** Reports rows that have vanished, unless they may have expired or been overwritten. */

@@ -26,6 +26,7 @@ final class SurplusPass
     private String token;
     private RowDigest found;
     private Check check;
+    private long undecidedRows;
     private transient long newestSeq;
     private transient long rowsLeft;
 
@@ -56,6 +57,10 @@ final class SurplusPass
 
         final Check progress = new Check("surplus pass");
         progress.countItems(maxRows - rowsLeft);
+        if (undecidedRows > 0)
+        {
+            progress.tally(RowDigest.UNDECIDED, undecidedRows);
+        }
         final String state = isFilling ? "waits for the store's fill in " : "continues in ";
         progress.note((isComplete() ? "complete" : state + Table.values()[tableIndex].cqlName()) +
             ", up to event " + model.events());
@@ -82,7 +87,7 @@ final class SurplusPass
         {
             return false;
         }
-        verified.reportSurplus(found, table, true, check);
+        undecidedRows += verified.reportSurplus(found, table, true, check);
         verified.reportMissing(found, table, scope, check);
         if (!check.isOk())
         {
