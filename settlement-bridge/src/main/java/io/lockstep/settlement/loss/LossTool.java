@@ -249,7 +249,7 @@ public final class LossTool
                 newest.folder().resolve(LossRecord.SUMMARY));
         }
         out.println(0 == count ? "No correction is open." :
-            "Close them with lockstep loss apply, or with lockstep loss waive.");
+            "They are open until they are applied or waived. See lockstep loss --help.");
         return 0 == count ? 0 : EXIT_OPEN;
     }
 
