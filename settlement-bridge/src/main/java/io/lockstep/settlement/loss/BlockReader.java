@@ -6,6 +6,7 @@ import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.projection.compact.CompactRow;
 import io.lockstep.projection.compact.CompactTable;
 import io.lockstep.projection.compact.DamagedRowException;
+import io.lockstep.settlement.verify.EventRowReader;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
@@ -20,7 +21,7 @@ final class BlockReader
     }
 
     /** Returns the events of a range by number. Those of a damaged block are left out. */
-    static NavigableMap<Long, byte[]> events(final TableStore.Tables tables, final EventRange range)
+    static NavigableMap<Long, byte[]> events(final EventRowReader tables, final EventRange range)
     {
         final NavigableMap<Long, byte[]> events = new TreeMap<>();
         final EventView view = new EventView();
@@ -29,19 +30,16 @@ final class BlockReader
         tables.readBlocks(first, last, (row) ->
         {
             final long block = row.number("block");
-            if (block >= first && block <= last)
+            try
             {
-                try
-                {
-                    final CompactRow stored =
-                        CompactRow.read(CompactKey.ofBlock(block), (ByteBuffer)row.get(CompactTable.DATA));
-                    stored.events().forEach(
-                        (event) -> events.put(view.wrap(new UnsafeBuffer(event), 0).header().eventSeq(), event));
-                }
-                catch (final DamagedRowException ex)
-                {
-                    System.err.println("the CQL store is damaged: " + ex.getMessage());
-                }
+                final CompactRow stored =
+                    CompactRow.read(CompactKey.ofBlock(block), (ByteBuffer)row.get(CompactTable.DATA));
+                stored.events().forEach(
+                    (event) -> events.put(view.wrap(new UnsafeBuffer(event), 0).header().eventSeq(), event));
+            }
+            catch (final DamagedRowException ex)
+            {
+                System.err.println("the CQL store is damaged: " + ex.getMessage());
             }
         });
         return events.subMap(range.firstSeq(), true, range.lastSeq(), true);

@@ -29,6 +29,7 @@ final class HistoryStart
     private long chainId;
     private long timeNs;
     private long highestOrderId;
+    private long highestTradeId;
     private long recordCount;
     private boolean isWhole;
 
@@ -64,6 +65,7 @@ final class HistoryStart
         chainId = it.chainId();
         timeNs = it.lastTimeNs();
         highestOrderId = it.nextOrderId() - 1;
+        highestTradeId = it.nextTradeId() - 1;
     }
 
     private void onAsset(final AssetRecordDecoder it)
@@ -103,6 +105,11 @@ final class HistoryStart
     long highestOrderId()
     {
         return highestOrderId;
+    }
+
+    long highestTradeId()
+    {
+        return highestTradeId;
     }
 
     ClosureReason closure()

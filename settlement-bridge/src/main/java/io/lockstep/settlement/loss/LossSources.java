@@ -81,7 +81,7 @@ final class LossSources implements AutoCloseable
         {
             final StoreReader reader = new StoreReader(configuration, CqlSessions.open(configuration));
             resources.add(reader);
-            add(new TableStore(TableStore.Tables.of(reader), configuration.cqlOmittedGroups()));
+            add(new TableStore(reader, configuration.cqlOmittedGroups()));
         });
     }
 

@@ -31,6 +31,7 @@ final class LostHistoryReader
     private final TableStore tables;
     private final RecordWriter record;
     private final ObjectMapper json = new ObjectMapper();
+    private final long sharedTradeId;
     private long lastSeq;
     private long lastHash;
     private boolean hasLastHash = true;
@@ -47,6 +48,7 @@ final class LostHistoryReader
         this.stores = stores;
         this.tables = tables;
         this.record = record;
+        sharedTradeId = restored.highestTradeId(sharedSeq);
         lastSeq = sharedSeq;
         lastHash = restored.chainHash(sharedSeq);
     }
@@ -128,10 +130,8 @@ final class LostHistoryReader
         if (rowsEndSeq > lastSeq)
         {
             final EventRange range = new EventRange(lastSeq + 1, rowsEndSeq);
-            System.err.println("scanning the CQL store for events " + range);
-            tables.events(range, restored::hasAccount, (unaudited) -> record.onMissing("events " + unaudited +
-                ": changes of API keys, of limits and of approval rules" + (tables.hasLedger() ? "" : ", and money") +
-                ", because the CQL store has no audit trail of them")).forEach(record::onRebuilt);
+            System.err.println("reading the CQL store for events " + range);
+            tables.events(range, sharedTradeId, restored::hasAccount, this::onUnaudited).forEach(record::onRebuilt);
             record.onRange(range, "the rows of the CQL store");
             tables.skippedSeqs(range).forEach(
                 (eventSeq) -> record.onMissing("event " + eventSeq + ": an operator had the CQL store skip it"));
@@ -148,6 +148,12 @@ final class LostHistoryReader
                 .forEach((gap) -> record.onMissing("events " + gap + ": no source has them"));
             skipTo(endSeq);
         }
+    }
+
+    private void onUnaudited(final EventRange range)
+    {
+        record.onMissing("events " + range + ": changes of API keys, of limits and of approval rules" +
+            (tables.hasLedger() ? "" : ", and money") + ", because the CQL store has no audit trail of them");
     }
 
     private void skipTo(final long eventSeq)

@@ -63,7 +63,8 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private static final int HIGHEST_ORDER_ID = 2;
     private static final int MOVEMENT = 3;
     private static final int POSITION = 4;
-    private static final int FIELDS = 5;
+    private static final int HIGHEST_TRADE_ID = 5;
+    private static final int FIELDS = 6;
     private static final Runnable NOTHING = () -> {};
 
     private final Path directory;
@@ -87,6 +88,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private long chainId;
     private long lastSeq;
     private long highestOrderId;
+    private long highestTradeId;
     private long lastPosition;
     private ClosureReason closure;
 
@@ -101,6 +103,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
         lastSeq = start.last().eventSeq();
         lastPosition = start.last().position();
         highestOrderId = start.highestOrderId();
+        highestTradeId = start.highestTradeId();
         closure = start.closure();
         index = FileChannel.open(Files.createTempFile(Files.createDirectories(directory), "index-", ".tmp"),
             StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
@@ -111,7 +114,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     /**
      * Reads the history from the newest snapshot that is not after an event.
      *
-     * @param directory takes the temporary file, which has 40 bytes for each event that is read.
+     * @param directory takes the temporary file, which has 48 bytes for each event that is read.
      * @throws LossException if the events cannot be read.
      */
     static RestoredHistory read(final Path directory, final Source source, final long fromSeq)
@@ -208,6 +211,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
             out.writeLong(highestOrderId);
             out.writeLong(movement);
             out.writeLong(lastPosition);
+            out.writeLong(highestTradeId);
         }
         catch (final IOException ex)
         {
@@ -230,6 +234,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
             case ORDER_ACCEPTED -> () -> order(view.accepted().orderId());
             case ORDER_PENDING -> () -> order(view.pending().orderId());
             case ORDER_REPLACED -> () -> order(view.replaced().orderId());
+            case TRADE -> () -> highestTradeId = view.trade().tradeId();
             case COMMAND_ATTRIBUTED -> () -> attributedReason = view.attribution().reason();
             case COMMAND_REJECTED -> () -> attributedReason = null;
             case CLOSURE_CHANGED -> () ->
@@ -238,7 +243,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
                 idFloorsBySeq.put(lastSeq, view.closure().idFloor());
             };
             // The tools need only what the index has of these.
-            case BALANCE_CHANGED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE, STATE_HASH_TAKEN,
+            case BALANCE_CHANGED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, STATE_HASH_TAKEN,
                 ACCOUNT_CHANGED, INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_MOVED,
                 ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_RATES_CHANGED, ORDER_RENAMED, ORDER_FOLLOWING,
                 APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_OPTIONS_SET, ORDER_PEGGED, SELF_TRADE_PREVENTED,
@@ -416,6 +421,12 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     long highestOrderId(final long eventSeq)
     {
         return read(eventSeq, HIGHEST_ORDER_ID);
+    }
+
+    /** No trade up to an event has a higher id, and every later one has. */
+    long highestTradeId(final long eventSeq)
+    {
+        return 0 == eventSeq ? 0 : read(eventSeq, HIGHEST_TRADE_ID);
     }
 
     private long read(final long eventSeq, final int field)

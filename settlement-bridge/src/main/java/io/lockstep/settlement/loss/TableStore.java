@@ -6,16 +6,18 @@ import io.lockstep.projection.compact.CompactLayout;
 import io.lockstep.settlement.cql.CoverageTracker;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.GroupPhase;
-import io.lockstep.settlement.cql.Table;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.TableGroup;
+import io.lockstep.settlement.verify.EventRowReader;
 import io.lockstep.settlement.verify.Fields;
-import io.lockstep.settlement.verify.StoreReader;
+import io.lockstep.settlement.verify.StoreCheck;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -26,53 +28,26 @@ import java.util.function.ToLongFunction;
 
 /**
  * The CQL store as a source. It has rows instead of events, so it is read only for the events that no other source
- * has. Only the blocks are indexed by event, so any other table takes a scan.
+ * has. It scans the tables of the current state, and the ledger only for events that precede the audit trail.
  */
 final class TableStore
 {
-    /** Scans a whole table. A table that does not exist has no rows. */
-    @FunctionalInterface
-    interface Tables
-    {
-        void scan(String table, Consumer<Fields> target);
-
-        /** Passes on at least the compact layout's blocks of a range. */
-        default void readBlocks(final long first, final long last, final Consumer<Fields> target)
-        {
-            scan(Table.EVENT_BLOCKS.cqlName(), target);
-        }
-
-        static Tables of(final StoreReader reader)
-        {
-            return new Tables()
-            {
-                @Override
-                public void scan(final String table, final Consumer<Fields> target)
-                {
-                    reader.scan(table, target);
-                }
-
-                @Override
-                public void readBlocks(final long first, final long last, final Consumer<Fields> target)
-                {
-                    reader.readBlocks(first, last, target);
-                }
-            };
-        }
-    }
-
-    private final Tables tables;
+    private final EventRowReader tables;
     /** The groups that are omitted or still being filled. */
     private final Set<TableGroup> incomplete = EnumSet.noneOf(TableGroup.class);
     private final List<SinkPosition> positions = new ArrayList<>();
     private long completeSeq;
     private boolean hasBlocks;
+    private final boolean hasOrders;
+    /** The first event from which the audit trail is complete. */
+    private long auditedFromSeq = Long.MAX_VALUE;
     /** The blocks have every event of the latest range up to this one. */
     private long blocksSeq;
 
-    TableStore(final Tables tables, final Set<TableGroup> omitted)
+    TableStore(final StoreCheck.RowSource source, final Set<TableGroup> omitted)
     {
-        this.tables = tables;
+        tables = new EventRowReader(source);
+        hasOrders = !omitted.contains(TableGroup.ORDERS);
         final Set<TableGroup> filling = EnumSet.noneOf(TableGroup.class);
         incomplete.addAll(omitted);
         tables.scan("settlement_progress", (row) ->
@@ -83,10 +58,14 @@ final class TableStore
             hasBlocks |= CompactLayout.PROGRESS_ID.equals(row.text("id"));
             GroupPhase.filledGroup(row.text("id"), row.text("nodes")).ifPresent(filling::add);
         });
-        // The phase of a former shard is never updated, so the coverage decides.
-        tables.scan("history_progress", (row) -> filling.stream().filter((group) ->
-            CoverageTracker.idsOf(group).contains(row.text("id")) && row.number("event_seq") < completeSeq)
-            .forEach(incomplete::add));
+        tables.scan("history_progress", (row) ->
+        {
+            // The phase of a former shard is never updated, so the coverage decides.
+            filling.stream().filter((group) ->
+                CoverageTracker.idsOf(group).contains(row.text("id")) && row.number("event_seq") < completeSeq)
+                .forEach(incomplete::add);
+            auditedFromSeq = CoverageTracker.AUDIT.equals(row.text("id")) ? row.number("since_seq") : auditedFromSeq;
+        });
     }
 
     /** The last event of which the store has rows. Trades are written ahead of the other tables. */
@@ -120,10 +99,15 @@ final class TableStore
      * their rows. The audit trail has all other events, byte for byte, unless an earlier release wrote the store.
      * The blocks of the compact layout have every event, and are read first.
      *
+     * @param sharedTradeId no trade of the restored cluster has a higher id, up to the fork.
      * @param hasAccount whether the restored cluster has an account.
      * @param unaudited is told the events that precede the audit trail, if any.
      */
-    List<byte[]> events(final EventRange range, final LongPredicate hasAccount, final Consumer<EventRange> unaudited)
+    List<byte[]> events(
+        final EventRange range,
+        final long sharedTradeId,
+        final LongPredicate hasAccount,
+        final Consumer<EventRange> unaudited)
     {
         final Map<Long, byte[]> exact = hasBlocks ? BlockReader.events(tables, range) : Map.of();
         final List<byte[]> events = new ArrayList<>();
@@ -135,7 +119,7 @@ final class TableStore
         final EventRange rest = new EventRange(range.firstSeq() + events.size(), range.lastSeq());
         if (rest.firstSeq() <= rest.lastSeq())
         {
-            events.addAll(rebuilt(rest, hasAccount, unaudited, exact));
+            events.addAll(rebuilt(rest, sharedTradeId, hasAccount, unaudited, exact));
         }
         return events;
     }
@@ -143,21 +127,28 @@ final class TableStore
     /** @param exact events that blocks have. They replace what the rows tell. */
     private List<byte[]> rebuilt(
         final EventRange range,
+        final long sharedTradeId,
         final LongPredicate hasAccount,
         final Consumer<EventRange> unaudited,
         final Map<Long, byte[]> exact)
     {
         final List<byte[]> events = new ArrayList<>();
         final RowEventEncoder encoder = new RowEventEncoder(events::add);
-        final long auditedFromSeq = readAuditTrail(range, events);
+        readAuditTrail(range, events);
         if (auditedFromSeq > range.firstSeq())
         {
             final EventRange before = new EventRange(range.firstSeq(), Math.min(range.lastSeq(), auditedFromSeq - 1));
             unaudited.accept(before);
             rebuildChanges(before, hasAccount, encoder);
         }
-        scan("order_history", "event_seq", range, encoder::orderChanged);
-        scan("settled_trades", "output_sequence", range, encoder::trade);
+        if (hasOrders)
+        {
+            // The two rows of a replacement have one event, and must keep their order through the stable sort.
+            final Deque<Fields> oldestFirst = new ArrayDeque<>();
+            tables.readOrderHistory(range.firstSeq(), range.lastSeq(), oldestFirst::addFirst);
+            oldestFirst.forEach(encoder::orderChanged);
+        }
+        tables.readTrades(sharedTradeId, range.firstSeq(), range.lastSeq(), encoder::trade);
         final EventView view = new EventView();
         final ToLongFunction<byte[]> seqOf = (event) -> view.wrap(new UnsafeBuffer(event), 0).header().eventSeq();
         events.removeIf((event) -> exact.containsKey(seqOf.applyAsLong(event)));
@@ -166,21 +157,17 @@ final class TableStore
         return events;
     }
 
-    /** Returns the first event from which the trail is complete. */
-    private long readAuditTrail(final EventRange range, final List<byte[]> events)
+    private void readAuditTrail(final EventRange range, final List<byte[]> events)
     {
-        final long[] firstSeq = {Long.MAX_VALUE};
-        tables.scan("audit_events", (row) ->
+        tables.readAuditTrail(range.firstSeq(), range.lastSeq(), (row) ->
         {
-            firstSeq[0] = Math.min(firstSeq[0], row.number("event_seq"));
-            if (range.contains(row.number("event_seq")) && row.get("event") instanceof ByteBuffer stored)
+            if (row.get("event") instanceof ByteBuffer stored)
             {
                 final byte[] event = new byte[stored.remaining()];
                 stored.duplicate().get(event);
                 events.add(event);
             }
         });
-        return firstSeq[0];
     }
 
     private void rebuildChanges(final EventRange range, final LongPredicate hasAccount, final RowEventEncoder encoder)
@@ -208,12 +195,6 @@ final class TableStore
 
     private void scan(final String table, final String column, final EventRange range, final Consumer<Fields> target)
     {
-        tables.scan(table, (row) ->
-        {
-            if (range.contains(row.number(column)))
-            {
-                target.accept(row);
-            }
-        });
+        tables.scan(table, EventRowReader.ofRange(column, range.firstSeq(), range.lastSeq(), target));
     }
 }

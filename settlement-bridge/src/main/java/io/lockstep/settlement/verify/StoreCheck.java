@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Compares all tables of the CQL store with one range of the event stream. Single-threaded. */
 public final class StoreCheck
@@ -23,13 +24,19 @@ public final class StoreCheck
 
     /** Supplies a table's rows: from the store, or from a test. */
     @FunctionalInterface
-    interface RowSource
+    public interface RowSource
     {
         /** Returns false if the table does not exist. */
         boolean scan(String table, Consumer<Fields> target);
 
         /** Passes the rows of each slice, in the order of the slices. Returns false if the table does not exist. */
         default boolean read(final Table table, final List<KeySlice> slices, final Consumer<Fields> target)
+        {
+            throw new UnsupportedOperationException("this source can only scan");
+        }
+
+        /** Passes the rows of one partition in descending order, until the target returns false. */
+        default void readBackwards(final Table table, final List<Object> partitionKey, final Predicate<Fields> target)
         {
             throw new UnsupportedOperationException("this source can only scan");
         }

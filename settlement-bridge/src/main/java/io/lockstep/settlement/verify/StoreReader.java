@@ -10,7 +10,6 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.lockstep.cql.PagedRowReader;
-import io.lockstep.projection.compact.CompactKey;
 import io.lockstep.settlement.cql.CqlSessions;
 import io.lockstep.settlement.cql.CqlSink;
 import io.lockstep.settlement.cql.Table;
@@ -28,7 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Reads CQL tables, whole or by key. A page that fails is retried with a smaller page size. Single-threaded. */
@@ -113,8 +111,7 @@ public final class StoreReader implements StoreCheck.RowSource, AutoCloseable
             if (unsent.hasNext() && inFlight.size() < MAX_IN_FLIGHT)
             {
                 final KeySlice slice = unsent.next();
-                final PreparedStatement statement = prepared.computeIfAbsent(table.cqlName() + slice.where(table),
-                    (selection) -> retrier.call("read table " + table.cqlName(), () -> prepare(selection)));
+                final PreparedStatement statement = prepared(table, slice.where(table));
                 if (null == statement)
                 {
                     return false;
@@ -134,16 +131,25 @@ public final class StoreReader implements StoreCheck.RowSource, AutoCloseable
         return true;
     }
 
-    /** Passes on the stored rows among a range of the compact layout's blocks. */
-    public void readBlocks(final long first, final long last, final Consumer<Fields> target)
+    @Override
+    public void readBackwards(final Table table, final List<Object> partitionKey, final Predicate<Fields> target)
     {
-        read(Table.EVENT_BLOCKS,
-            LongStream.rangeClosed(first, last).mapToObj((block) -> KeySlice.of(CompactKey.ofBlock(block)))
-            .map((key) -> new KeySlice(key.prefix().subList(0, 1), key.prefix().subList(1, 2), null, null)).toList(),
-            target);
+        final KeySlice slice = new KeySlice(partitionKey, null, null, null);
+        final PreparedStatement statement = prepared(
+            table, slice.where(table) + " ORDER BY " + table.columns().get(partitionKey.size()) + " DESC");
+        if (null != statement)
+        {
+            select(table.cqlName(), statement.bind(slice.values(table)), null, target);
+        }
     }
 
     /** Returns null if the table or its keyspace does not exist. */
+    private PreparedStatement prepared(final Table table, final String clauses)
+    {
+        return prepared.computeIfAbsent(table.cqlName() + clauses,
+            (selection) -> retrier.call("read table " + table.cqlName(), () -> prepare(selection)));
+    }
+
     private PreparedStatement prepare(final String selection)
     {
         try

@@ -405,9 +405,9 @@ class CorrectionsTest
             {
                 case "no audit trail" -> restore.unauditedTables(lastSeq);
                 case "no history tables" ->
-                    new TableStore(new MemoryTables(restore.lost)::scan, Set.of(TableGroup.ORDERS));
+                    new TableStore(new MemoryTables(restore.lost), Set.of(TableGroup.ORDERS));
                 case "an unfinished fill" ->
-                    new TableStore(new MemoryTables(restore.lost).fillingOrders()::scan, Set.of());
+                    new TableStore(new MemoryTables(restore.lost).fillingOrders(), Set.of());
                 default -> restore.tablesThatSkipped(lastSeq);
             };
 

@@ -17,7 +17,6 @@ import io.lockstep.settlement.export.RecordedEvent;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
-import io.lockstep.settlement.verify.Fields;
 import io.lockstep.settlement.verify.MemoryTables;
 import io.lockstep.tools.Reply;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -207,7 +206,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
     /** A CQL store that the bridge has filled up to an event. */
     TableStore tables(final int lastSeq)
     {
-        return new TableStore(new MemoryTables(lost.subList(0, lastSeq))::scan, Set.of());
+        return new TableStore(new MemoryTables(lost.subList(0, lastSeq)), Set.of());
     }
 
     /** A store in the compact layout. One block fails its checksum, unless its number is negative. */
@@ -216,37 +215,30 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
         final MemoryTables tables = new MemoryTables(lost);
         final CompactBuilder builder = new CompactBuilder((prefixes) -> List.of());
         lost.forEach((event) -> builder.add(event.bytes()));
-        final List<Fields> blocks = builder.take().stream()
-            .filter((row) -> CompactTable.EVENT_BLOCKS == row.key().table())
-            .<Fields>map((row) -> Map.<String, Object>of("block", row.key().last(), "data", ByteBuffer.wrap(
-            row.data(), 0, row.data().length - (damagedBlock == row.key().last() ? 1 : 0)))::get).toList();
-        return new TableStore((table, target) ->
-        {
-            switch (table)
-            {
-                case "event_blocks" -> blocks.forEach(target);
-                case "settlement_progress" -> tables.scan(table, (main) -> List.of("main", "pages")
-                    .forEach((id) -> target.accept((column) -> "id".equals(column) ? id : main.get(column))));
-                case "order_history", "balance_ledger" -> List.<Fields>of().forEach(target);
-                default -> tables.scan(table, target);
-            }
-        }, Set.of(TableGroup.ORDERS, TableGroup.LEDGER));
+        builder.take().stream().filter((row) -> CompactTable.EVENT_BLOCKS == row.key().table()).forEach((row) ->
+            tables.add("event_blocks", Map.of("bucket", row.key().values()[0], "block", row.key().last(), "data",
+            ByteBuffer.wrap(row.data(), 0, row.data().length - (damagedBlock == row.key().last() ? 1 : 0)))));
+        tables.add("settlement_progress", tables.rows("settlement_progress").get(0));
+        tables.rows("settlement_progress").get(1).put("id", "pages");
+        List.of("order_history", "balance_ledger").forEach((table) -> tables.rows(table).clear());
+        return new TableStore(tables, Set.of(TableGroup.ORDERS, TableGroup.LEDGER));
     }
 
     /** The same, as a release without the audit trail has filled it. */
     TableStore unauditedTables(final int lastSeq)
     {
         final MemoryTables tables = new MemoryTables(lost.subList(0, lastSeq));
-        return new TableStore(
-            (table, target) -> tables.scan("audit_events".equals(table) ? "none" : table, target), Set.of());
+        tables.rows("audit_events").clear();
+        tables.rows("history_progress").removeIf((row) -> "audit".equals(row.get("id")));
+        return new TableStore(tables, Set.of());
     }
 
     /** A CQL store with all events, of which an operator has had the bridge skip one. */
     TableStore tablesThatSkipped(final long eventSeq)
     {
         final MemoryTables tables = new MemoryTables(lost);
-        return new TableStore((table, target) -> tables.scan(
-            table, "skipped_events".equals(table) ? (row) -> target.accept((column) -> eventSeq) : target), Set.of());
+        tables.rows("skipped_events").get(0).put("event_seq", eventSeq);
+        return new TableStore(tables, Set.of());
     }
 
     List<LossRecord> record(final long statedSharedSeq, final TableStore tables, final EventStore... stores)

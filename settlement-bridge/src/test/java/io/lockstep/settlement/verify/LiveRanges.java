@@ -3,14 +3,19 @@ package io.lockstep.settlement.verify;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.lockstep.client.event.EventView;
 import io.lockstep.settlement.cql.CqlSessions;
+import io.lockstep.settlement.cql.Table;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.SettlementEvent;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Reads real stores by key, offset and token, which the stores in memory only imitate. */
@@ -18,6 +23,7 @@ public final class LiveRanges
 {
     private static final int RANGES = 3;
     private static final int SLICES = 7;
+    private static final long LAST_SEQ = 1_000_000;
 
     private LiveRanges()
     {
@@ -60,7 +66,48 @@ public final class LiveRanges
             session.execute("DELETE FROM " + trades + " WHERE trade_id = -7");
             assertTrue(1 == findings.size() && findings.get(0).matches(".* settled_trades: .* 1 surplus.*"),
                 findings.toString());
+
+            final long firstSeq = events.size() / 2;
+            final long[] earlierTradeId = {0};
+            store.scan("settled_trades", EventRowReader.ofRange("output_sequence", 1, firstSeq - 1,
+                (row) -> earlierTradeId[0] = Math.max(earlierTradeId[0], row.number("trade_id"))));
+            assertEquals(scannedRowsFrom(store, firstSeq), rowsFrom(store, firstSeq, earlierTradeId[0]));
         }
+    }
+
+    /** Returns the keys of the rows that an {@link EventRowReader} finds from an event on, by table. */
+    static Map<String, List<String>> rowsFrom(
+        final StoreCheck.RowSource source, final long firstSeq, final long earlierTradeId)
+    {
+        final Map<String, List<String>> keys = new TreeMap<>();
+        final EventRowReader reader = new EventRowReader(source);
+        reader.readAuditTrail(firstSeq, LAST_SEQ, collector(keys, Table.AUDIT_EVENTS));
+        reader.readOrderHistory(firstSeq, LAST_SEQ, collector(keys, Table.ORDER_HISTORY));
+        reader.readTrades(earlierTradeId, firstSeq, LAST_SEQ, collector(keys, Table.SETTLED_TRADES));
+        keys.values().forEach(Collections::sort);
+        return keys;
+    }
+
+    /** Returns the same by scans. */
+    static Map<String, List<String>> scannedRowsFrom(final StoreCheck.RowSource source, final long firstSeq)
+    {
+        final Map<String, List<String>> keys = new TreeMap<>();
+        for (final Table table : List.of(Table.AUDIT_EVENTS, Table.ORDER_HISTORY, Table.SETTLED_TRADES))
+        {
+            final String column = Table.SETTLED_TRADES == table ? "output_sequence" : "event_seq";
+            source.scan(table.cqlName(), EventRowReader.ofRange(column, firstSeq, LAST_SEQ, collector(keys, table)));
+            assertFalse(keys.get(table.cqlName()).isEmpty(), "the events write no row of " + table);
+        }
+        keys.get("audit_events").removeIf((key) -> !key.startsWith("[0, "));
+        keys.values().forEach(Collections::sort);
+        return keys;
+    }
+
+    private static Consumer<Fields> collector(final Map<String, List<String>> keys, final Table table)
+    {
+        final List<String> ofTable = keys.computeIfAbsent(table.cqlName(), (any) -> new ArrayList<>());
+        return (row) -> ofTable.add(
+            table.columns().subList(0, table.primaryKeyColumns()).stream().map(row::number).toList().toString());
     }
 
     private static void replay(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,12 +78,12 @@ public final class MemoryTables implements StoreCheck.RowSource
         rows.add(cells);
     }
 
-    void add(final String table, final Map<String, Object> row)
+    public void add(final String table, final Map<String, Object> row)
     {
         rows(table).add(new HashMap<>(row));
     }
 
-    List<Map<String, Object>> rows(final String table)
+    public List<Map<String, Object>> rows(final String table)
     {
         return tables.computeIfAbsent(table, (any) -> new ArrayList<>());
     }
@@ -132,6 +133,23 @@ public final class MemoryTables implements StoreCheck.RowSource
             }
         }
         return true;
+    }
+
+    @Override
+    public void readBackwards(final Table table, final List<Object> partitionKey, final Predicate<Fields> target)
+    {
+        final String column = table.columns().get(partitionKey.size());
+        final List<Map<String, Object>> rows = new ArrayList<>(rows(table.cqlName()));
+        rows.removeIf((row) -> !partitionKey.equals(key(table, row, partitionKey.size())));
+        rows.sort(Comparator.comparingLong((row) -> (Long)row.get(column)));
+        for (int i = rows.size() - 1; i >= 0; i--)
+        {
+            rowsRead++;
+            if (!target.test(rows.get(i)::get))
+            {
+                return;
+            }
+        }
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -31,8 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Every day has the same trades. Verifying one costs the same on any day, and a separate pass finds surplus rows. */
@@ -290,6 +293,98 @@ class RangeReadsTest
 
         system.configuration = TestConfiguration.with("cql.retention.trading.days", "1");
         assertEquals(List.of(), passInSlices());
+    }
+
+    @Test
+    void shouldNotVouchForTheRowsBesideExpiredOnes()
+    {
+        trade(3, "wide");
+        verifyNightly(2);
+        final String whole = lastLineOfAPass();
+        assertFalse(whole.contains(RowDigest.UNDECIDED), whole);
+        system.configuration = TestConfiguration.with("cql.retention.trading.days", "1");
+        final List<Map<String, Object>> sides = system.tables.rows("user_trades");
+        final Map<String, Object> surplus = new HashMap<>(sides.get(0));
+        surplus.put("account_seq", 99_999L);
+        sides.removeIf((row) -> row.get("trade_id").equals(surplus.get("trade_id")));
+        sides.add(surplus);
+
+        final String line = lastLineOfAPass();
+
+        assertTrue(line.contains(", 1 " + RowDigest.UNDECIDED), line);
+    }
+
+    private String lastLineOfAPass()
+    {
+        final List<Check> checks = new SurplusPass(model).run(system.tables, scope(), Long.MAX_VALUE);
+        return checks.get(checks.size() - 1).line();
+    }
+
+    @Test
+    void shouldReadAsManyRowsOfTheLastDayWithoutItsEventsAfterTenDaysAsAfterOne()
+    {
+        assertEquals(rowsReadForTheDayAfter(1), rowsReadForTheDayAfter(10));
+    }
+
+    private long rowsReadForTheDayAfter(final int days)
+    {
+        trade(days + 1, "wide");
+        system.tables.rowsRead = 0;
+        final long firstSeq = dayEnds.get(days - 1) + 1;
+        final Map<String, List<String>> read =
+            LiveRanges.rowsFrom(system.tables, firstSeq, (long)days * TRADES_PER_DAY);
+        final long rowsRead = system.tables.rowsRead;
+
+        assertEquals(LiveRanges.scannedRowsFrom(system.tables, firstSeq), read);
+        assertEquals(TRADES_PER_DAY, read.get("settled_trades").size());
+        return rowsRead;
+    }
+
+    /** The columns: the trade id before the range, and the ids of the stored trades. Those from 100 on are wanted. */
+    @ParameterizedTest
+    @CsvSource({
+        "99, 98 99 100 599 600 1099", "99, 99 100 7000 7001", "6999, 98 99 7000", "99, 99 7000 90000",
+        "99, 3000 3001", "0, 100"})
+    void shouldFindTradesBeyondGapsAndExpiredRows(final long earlierTradeId, final String storedIds)
+    {
+        trade(1, "wide");
+        system.tables.rows("settled_trades").clear();
+        final List<Long> ids = Stream.of(storedIds.split(" ")).map(Long::valueOf).toList();
+        for (int i = 0; i < ids.size(); i++)
+        {
+            system.tables.add("settled_trades", Map.of("trade_id", ids.get(i), "output_sequence", ids.get(i)));
+            if (ids.get(i) >= 7000 && ids.get(i) > ids.get(i - 1) + 1)
+            {
+                system.tables.add(
+                    "trade_id_gaps", Map.of("last_trade_id", ids.get(i - 1), "next_trade_id", ids.get(i)));
+            }
+        }
+
+        final List<Long> found = new ArrayList<>();
+        new EventRowReader(system.tables)
+            .readTrades(earlierTradeId, 100, Long.MAX_VALUE, (row) -> found.add(row.number("trade_id")));
+
+        assertEquals(ids.stream().filter((id) -> id >= 100).toList(), found);
+    }
+
+    @Test
+    void shouldFindAnAccountsRowsAcrossItsBuckets()
+    {
+        trade(1, "wide");
+        system.tables.rows("order_history").clear();
+        for (final long bucket : List.of(0L, 99_998L, 99_999L, 100_000L))
+        {
+            system.tables.add("filled_buckets",
+                Map.of("of_table", "order_history", "owner_id", ALICE, "era", bucket / 100_000, "bucket", bucket));
+            system.tables.add("order_history",
+                Map.of("user_id", ALICE, "bucket", bucket, "account_seq", bucket * 100_000, "event_seq", bucket));
+        }
+        system.tables.rowWith("balances", "user_id").putAll(Map.of("user_id", ALICE, "frozen", 1L));
+
+        final List<Long> found = new ArrayList<>();
+        new EventRowReader(system.tables).readOrderHistory(99_999, 100_000, (row) -> found.add(row.number("bucket")));
+
+        assertEquals(List.of(100_000L, 99_999L), found);
     }
 
     @Test
