@@ -478,9 +478,22 @@ final class MatchingEngine
         }
         if (order.isInList())
         {
-            contingencies.onClosed(order, status);
+            rememberOfList(order, status, reason);
+            return;
         }
         state.orders.end(order, status, reason, chainRoleOf(order));
+    }
+
+    private void rememberOfList(final Order order, final OrderStatus status, final CloseReason reason)
+    {
+        // The list is forgotten with its last order, so its id is read first.
+        final long listId = state.lists.listId(state.lists.listOf(order.orderId()));
+        contingencies.onClosed(order, status);
+        state.orders.end(order, status, reason, chainRoleOf(order));
+        if (Feature.KNOWN_CHAIN_ROLES.isOn(state.featureLevel))
+        {
+            state.orders.closed().latest().placeInList((int)(order.orderId() - listId + 1));
+        }
     }
 
     private ChainRole chainRoleOf(final Order order)

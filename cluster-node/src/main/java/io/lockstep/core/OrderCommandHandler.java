@@ -402,7 +402,9 @@ final class OrderCommandHandler
             assert CloseReason.REPLACED == replaced.closeReason();
             if (null != replacement.options && replaced.orderId() == replacement.options.get(OrderField.CHAIN_ORDER_ID))
             {
+                final int placeInList = replaced.placeInList();
                 replaced.onClosed(replaced.status(), CloseReason.REPLACED, ChainRole.FIRST);
+                replaced.placeInList(placeInList);
             }
         }
     }

@@ -125,6 +125,10 @@ final class StateHasher implements StateVisitor
         {
             mix(order.chainRole().code());
         }
+        if (order.hasRareTerms())
+        {
+            mix(order.placeInList()).mix(order.displayLots());
+        }
     }
 
     @Override

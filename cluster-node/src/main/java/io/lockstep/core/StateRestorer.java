@@ -337,13 +337,15 @@ public final class StateRestorer
         final long cumQuoteAmount,
         final OrderStatus status,
         final CloseReason reason,
-        final ChainRole chainRole)
+        final ChainRole chainRole,
+        final int placeInList)
     {
         requireKnownCodes();
         final long leavesLots = Quantities.NULL_VALUE == draft.quantityLots ? 0 : draft.quantityLots - cumLots;
         state.orders.create(draft, order).restore(leavesLots, cumLots, cumQuoteAmount, leavesLots, false);
         state.orders.end(order, status, reason, chainRole);
         state.orders.discard(order);
+        state.orders.closed().latest().placeInList(placeInList);
         if (null != earlierSteps)
         {
             state.orders.closed().latest().restoreSteps(earlierSteps);

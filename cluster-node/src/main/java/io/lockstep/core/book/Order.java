@@ -52,7 +52,7 @@ public final class Order extends OffHeapRecord
     /** A closed order reuses this field for the index of its steps. */
     private static final int HELD_AMOUNT = 40;
     private static final int REQUEST_TIME_NS = 48;
-    /** A closed order reuses this field for its status and close reason. */
+    /** A closed order reuses this field for its status, close reason, chain role and place in a list. */
     private static final int PAY_HANDLE = 56;
     private static final int LEVEL = 60;
 
@@ -733,7 +733,20 @@ public final class Order extends OffHeapRecord
 
     public ChainRole chainRole()
     {
-        return isClosed() ? ChainRole.of(getInt(PAY_HANDLE) >>> 16) : ChainRole.UNKNOWN;
+        return isClosed() ? ChainRole.of(getInt(PAY_HANDLE) >>> 16 & 0xFF) : ChainRole.UNKNOWN;
+    }
+
+    /** Returns a closed order's place in its list, from 1. Returns 0 if none was recorded, or if the order is open. */
+    public int placeInList()
+    {
+        return isClosed() ? getInt(PAY_HANDLE) >>> 24 : 0;
+    }
+
+    /** Call it after {@link #onClosed}. */
+    public void placeInList(final int place)
+    {
+        assert isClosed() && 0 == placeInList();
+        putInt(PAY_HANDLE, getInt(PAY_HANDLE) | place << 24);
     }
 
     /** Returns the next order in time priority at this price. The last order links to its level. */

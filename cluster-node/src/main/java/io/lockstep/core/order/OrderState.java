@@ -5,6 +5,7 @@ import io.lockstep.core.instrument.Steps;
 import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.OrderStatus;
 import io.lockstep.core.types.OrderType;
+import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
@@ -25,7 +26,9 @@ public final class OrderState
     private long createTimeNs;
     private long requestTimeNs;
     private long stopPriceTicks;
+    private long displayLots;
     private long fingerprint;
+    private int placeInList;
     private int instrumentId;
     private Steps steps;
     private boolean hasEarlierSteps;
@@ -49,6 +52,9 @@ public final class OrderState
         status = order.status();
         closeReason = order.closeReason();
         chainRole = order.chainRole();
+        placeInList = order.placeInList();
+        // A snapshot has the display quantity only with a role, and a copy must not differ after a restart.
+        displayLots = ChainRole.UNKNOWN == chainRole ? Quantities.NULL_VALUE : order.displayLots();
         priceTicks = order.priceTicks();
         quantityLots = order.quantityLots();
         quoteQuantity = order.quoteQuantity();
@@ -183,5 +189,23 @@ public final class OrderState
     public ChainRole chainRole()
     {
         return chainRole;
+    }
+
+    /** Returns the slice size of an iceberg that has closed at feature level 9 or later, and otherwise NULL_VALUE. */
+    public long displayLots()
+    {
+        return displayLots;
+    }
+
+    /** Returns the place in its list, from 1, of an order that has closed at feature level 9 or later; otherwise 0. */
+    public int placeInList()
+    {
+        return placeInList;
+    }
+
+    /** Whether the order has {@link #displayLots} or a {@link #placeInList}. Few orders do. */
+    public boolean hasRareTerms()
+    {
+        return Quantities.NULL_VALUE != displayLots || 0 != placeInList;
     }
 }

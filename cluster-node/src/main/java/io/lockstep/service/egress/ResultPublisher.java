@@ -336,9 +336,17 @@ public final class ResultPublisher
         {
             return 0;
         }
-        messageHeader.blockLength(ExecutionReportEncoder.BLOCK_LENGTH + StatusTrailer.LENGTH);
         StatusTrailer.write(buffer, STATUS_REPORT_LENGTH, order.chainRole(), order.closeReason().code());
-        return StatusTrailer.LENGTH;
+        int length = StatusTrailer.LENGTH;
+        if (order.hasRareTerms())
+        {
+            final int place = order.placeInList();
+            StatusTrailer.writeTerms(buffer, STATUS_REPORT_LENGTH, order.steps().quantity(order.displayLots()),
+                0 == place ? Quantities.NULL_VALUE : order.orderId() - place + 1);
+            length = StatusTrailer.LENGTH_WITH_TERMS;
+        }
+        messageHeader.blockLength(ExecutionReportEncoder.BLOCK_LENGTH + length);
+        return length;
     }
 
     /** Reports the open quote at each level of a command. */

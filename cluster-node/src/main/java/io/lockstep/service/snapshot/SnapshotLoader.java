@@ -32,7 +32,6 @@ import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.Bool;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
-import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordDecoder;
@@ -435,15 +434,17 @@ public final class SnapshotLoader implements FragmentHandler
         order.stopTicks = closedOrderRecord.stopPriceTicks();
         order.quantityLots = closedOrderRecord.quantityLots();
         order.quoteQuantity = closedOrderRecord.quoteQuantity();
-        order.displayLots = Quantities.NULL_VALUE;
+        final int trailer = body + ClosedOrderRecordDecoder.BLOCK_LENGTH;
+        final int trailerLength = messageHeader.blockLength() - ClosedOrderRecordDecoder.BLOCK_LENGTH;
+        order.displayLots = ClosedOrderTrailer.displayLots(buffer, trailer, trailerLength);
         order.expireTimeNs = Quantities.NULL_VALUE;
         order.holdAmount = 0;
         restore.closedOrder(
             closedOrderRecord.cumLots(), closedOrderRecord.cumQuoteAmount(),
             OrderStatus.of(closedOrderRecord.orderStatusRaw()),
             CloseReason.of(closedOrderRecord.closeReasonRaw()),
-            messageHeader.blockLength() > ClosedOrderRecordDecoder.BLOCK_LENGTH ?
-                ChainRole.of(buffer.getByte(body + ClosedOrderRecordDecoder.BLOCK_LENGTH)) : ChainRole.UNKNOWN);
+            ClosedOrderTrailer.chainRole(buffer, trailer, trailerLength),
+            ClosedOrderTrailer.placeInList(buffer, trailer, trailerLength));
     }
 
     private void onTradedIds(final DirectBuffer buffer, final int body)

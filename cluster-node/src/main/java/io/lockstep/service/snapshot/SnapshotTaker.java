@@ -35,7 +35,6 @@ import io.lockstep.sbe.common.PegPriceType;
 import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
-import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderFieldValues;
 import io.lockstep.sbe.order.OrderFieldsCodec;
 import io.lockstep.sbe.snapshot.AccountRecordEncoder;
@@ -435,9 +434,7 @@ public final class SnapshotTaker implements StateVisitor
             claim.commit();
         }
 
-        // The role is no field of the schema, so that a record without one keeps its released length.
-        final boolean hasRole = ChainRole.UNKNOWN != order.chainRole();
-        final int blockLength = ClosedOrderRecordEncoder.BLOCK_LENGTH + (hasRole ? 1 : 0);
+        final int blockLength = ClosedOrderRecordEncoder.BLOCK_LENGTH + ClosedOrderTrailer.length(order);
         claim(blockLength);
         closedOrderRecord.wrapAndApplyHeader(buffer(), claim.offset(), messageHeader)
             .orderId(order.orderId())
@@ -459,11 +456,8 @@ public final class SnapshotTaker implements StateVisitor
             .closeReason(CloseReason.get((short)order.closeReason().code()));
         AsciiFields.put(
             buffer(), body() + ClosedOrderRecordEncoder.clientOrderIdEncodingOffset(), order.clientOrderId());
-        if (hasRole)
-        {
-            messageHeader.blockLength(blockLength);
-            buffer().putByte(body() + ClosedOrderRecordEncoder.BLOCK_LENGTH, (byte)order.chainRole().code());
-        }
+        messageHeader.blockLength(blockLength);
+        ClosedOrderTrailer.write(buffer(), body() + ClosedOrderRecordEncoder.BLOCK_LENGTH, order);
         claim.commit();
     }
 

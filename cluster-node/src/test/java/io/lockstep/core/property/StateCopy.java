@@ -128,12 +128,12 @@ public final class StateCopy implements StateVisitor
         draft.stopTicks = order.stopPriceTicks();
         draft.quantityLots = order.quantityLots();
         draft.quoteQuantity = order.quoteQuantity();
-        draft.displayLots = Quantities.NULL_VALUE;
+        draft.displayLots = order.displayLots();
         draft.expireTimeNs = Quantities.NULL_VALUE;
         draft.holdAmount = 0;
         restore.closedOrderSteps(order.steps());
-        restore.closedOrder(
-            order.cumLots(), order.cumQuoteAmount(), order.status(), order.closeReason(), order.chainRole());
+        restore.closedOrder(order.cumLots(), order.cumQuoteAmount(), order.status(), order.closeReason(),
+            order.chainRole(), order.placeInList());
     }
 
     @Override

@@ -48,6 +48,7 @@ public final class CoreTarget
             .with("lots", order.quantityLots()).with("quote", order.quoteQuantity())
             .with("stop", order.stopPriceTicks()).with("leaves", order.leavesLots()).with("cum", order.cumLots())
             .with("cumQuote", order.cumQuoteAmount()).with("created", order.createTimeNs())
+            .with("display", order.displayLots()).with("place", order.placeInList())
             .with("chainRole", order.chainRole()).with("steps", order.steps()).toString();
     }
 

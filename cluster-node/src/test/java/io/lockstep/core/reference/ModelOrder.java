@@ -227,12 +227,16 @@ final class ModelOrder
 
     String stateText()
     {
+        final boolean remembersTerms = ChainRole.UNKNOWN != chainRole;
+        final int place = remembersTerms && null != list ? (int)(orderId - list.listId()) + 1 : 0;
         return new Line("#" + orderId).with("account", account.accountId)
             .with("instrument", instrument.definition.instrumentId()).with("client", clientOrderId)
             .with("side", side).with("type", type).with("tif", timeInForce).with("status", status())
             .with("reason", endReason).with("price", priceTicks).with("lots", lots).with("quote", quoteQuantity)
             .with("stop", stopTicks).with("leaves", null == endStatus ? leaves : 0).with("cum", cum)
-            .with("cumQuote", cumQuote).with("created", createTimeNs).with("chainRole", chainRole)
+            .with("cumQuote", cumQuote).with("created", createTimeNs)
+            .with("display", remembersTerms ? displayLots : NULL_VALUE).with("place", place)
+            .with("chainRole", chainRole)
             .with("steps", (null == endRules ? instrument.definition : endRules).steps()).toString();
     }
 

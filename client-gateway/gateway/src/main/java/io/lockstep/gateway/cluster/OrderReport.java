@@ -49,7 +49,8 @@ public record OrderReport(
 {
     /**
      * Copies an execution report. Reports lack the stop price, display quantity, expiry and self-trade prevention mode.
-     * These come from the command that placed the order, or else from the read model.
+     * These come from the command that placed the order, or else from the read model. Without either, a closed
+     * order's {@link StatusTrailer} has the display quantity and the list.
      *
      * @param placed the command that placed this single order, or null.
      * @param known the order in the read model, which may lag; null if the model lacks it.
@@ -66,7 +67,7 @@ public record OrderReport(
             report.quantity(),
             report.quoteQuantity(),
             null != order ? order.stopPrice() : null != known ? known.stopPrice() : NONE,
-            null != order ? order.displayQuantity() : null != known ? known.displayQuantity() : NONE,
+            null != order ? order.displayQuantity() : displayQuantity(report, known),
             null != order ? order.expireTimeNs() : null != known ? known.expireTimeNs() : NONE,
             report.cumQuantity(),
             report.cumQuoteAmount(),
@@ -79,10 +80,25 @@ public record OrderReport(
             report.createTimeNs(),
             workingTimeNs(report, known),
             report.clusterTimeNs(),
-            null == known ? NO_LIST : known.orderListId(),
+            orderListId(report, known),
             null != placed ? placed.trailingDelta() : null != known ? known.trailingDelta() : 0,
             extras(report, order, known),
             StatusTrailer.chainRole(report));
+    }
+
+    private static long displayQuantity(final ExecutionReportDecoder report, final OrderInfo known)
+    {
+        return null == known ? StatusTrailer.displayQuantity(report) : known.displayQuantity();
+    }
+
+    private static long orderListId(final ExecutionReportDecoder report, final OrderInfo known)
+    {
+        if (null != known)
+        {
+            return known.orderListId();
+        }
+        final long reportedId = StatusTrailer.orderListId(report);
+        return NONE == reportedId ? NO_LIST : reportedId;
     }
 
     private static OrderExtras extras(

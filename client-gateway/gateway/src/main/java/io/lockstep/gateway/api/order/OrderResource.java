@@ -263,7 +263,8 @@ public final class OrderResource
         final HttpCall call, final Cancellation wanted, final Outcome outcome, final OrderInfo order)
     {
         final JsonWriter json = new JsonWriter();
-        if (OrderInfo.NO_LIST == order.orderListId())
+        // The list of an evicted order may be evicted too.
+        if (OrderInfo.NO_LIST == order.orderListId() || !OrderReport.hasTerms(order))
         {
             OrderJsonWriter.cancelled(call, json, order, outcome, wanted.instrument(), wanted.cancelId());
             return completedFuture(json);

@@ -179,6 +179,32 @@ class ChainOrderIdTest
         }
     }
 
+    @Test
+    void shouldReportTheIcebergQuantityAndTheListOfAnEvictedOrder()
+    {
+        final String buy = "symbol=BTCUSDT&side=BUY&quantity=4&";
+        final String limit = buy + "type=LIMIT&price=50&timeInForce=";
+        exchange.ok(ALICE, "POST", ORDER, limit + "GTC&newClientOrderId=iceberg&icebergQty=2");
+        exchange.ok(ALICE, "POST", ORDER, limit + "GTC&newClientOrderId=plain");
+        final String list = exchange.ok(ALICE, "POST", "/api/v3/orderList/oco", buy +
+            "aboveType=STOP_LOSS_LIMIT&aboveStopPrice=9000&abovePrice=9000&aboveTimeInForce=GTC&aboveClientOrderId=" +
+            "above&belowType=LIMIT_MAKER&belowPrice=50&belowClientOrderId=below");
+        final String listId = list.replaceFirst(".*?(\"orderListId\":\\d+,).*", "$1");
+        emptyTheBook();
+        for (int i = 0; i <= ReadModel.DEFAULT_MAX_CLOSED_ORDERS; i++)
+        {
+            exchange.ok(ALICE, "POST", ORDER, limit + "IOC");
+        }
+
+        final String query = "symbol=BTCUSDT&origClientOrderId=";
+        final String plain = exchange.ok(ALICE, "GET", ORDER, query + "plain");
+        assertFalse(plain.contains("selfTradePreventionMode"), "the gateway has not evicted " + plain);
+        assertHas(plain, "\"icebergQty\":\"0.0", "\"orderListId\":-1,");
+        assertHas(exchange.ok(ALICE, "GET", ORDER, query + "iceberg"), "\"icebergQty\":\"2.0", "\"orderListId\":-1,");
+        assertHas(exchange.ok(ALICE, "GET", ORDER, query + "above"), "\"icebergQty\":\"0.0", listId);
+        assertHas(exchange.ok(ALICE, "GET", ORDER, query + "below"), "\"icebergQty\":\"0.0", listId);
+    }
+
     private static void sell(final String quantity)
     {
         exchange.ok(BOB, "POST", ORDER, "symbol=BTCUSDT&type=MARKET&side=SELL&quantity=" + quantity);
