@@ -68,28 +68,6 @@ public final class Order extends OffHeapRecord
     private static final int NEXT_OF_ACCOUNT = 120;
     private static final int PREVIOUS_OF_ACCOUNT = 124;
 
-    /** The low bits of CODES are the order's side number in {@link Books}: the instrument id, then this flag. */
-    private static final int SELL = 1;
-    private static final int BOOK_SIDE_MASK = (1 << 14) - 1;
-    private static final int TYPE_SHIFT = 14;
-    private static final int TIME_IN_FORCE_SHIFT = 18;
-    private static final int SELF_TRADE_PREVENTION_SHIFT = 21;
-    private static final int BY_QUOTE = 1 << 24;
-    private static final int HAS_STOP = 1 << 25;
-    private static final int WAITING = 1 << 26;
-    private static final int LISTED = 1 << 27;
-    private static final int CLOSED = 1 << 28;
-    private static final int EXTENDED = 1 << 29;
-    private static final int IN_LIST = 1 << 30;
-    /** The order waits for the working order of its list to fill. WAITING is set as well. */
-    private static final int PENDING = 1 << 31;
-
-    private static final int BUY_CODE = Side.BUY.code();
-    private static final int SELL_CODE = Side.SELL.code();
-    private static final int LIMIT_MAKER = OrderType.LIMIT_MAKER.code() << TYPE_SHIFT;
-    private static final int GTC = TimeInForce.GTC.code() << TIME_IN_FORCE_SHIFT;
-    private static final int GTD = TimeInForce.GTD.code() << TIME_IN_FORCE_SHIFT;
-
     private final RequestId clientOrderId = new RequestId();
     private final OrderFieldValues fields = new OrderFieldValues();
     private final ReferenceData referenceData;
@@ -121,14 +99,10 @@ public final class Order extends OffHeapRecord
     Order create(final OrderDraft draft, final int extension)
     {
         final boolean isByQuote = NULL_VALUE == draft.quantityLots;
-        final boolean hasStop = NULL_VALUE != draft.stopTicks || 0 != draft.trailingBps;
         // New memory is not zeroed, and prefetching follows the links even of an order that was never in a list.
         link(NONE, NONE);
         putInt(ACCOUNT_INDEX, draft.accountIndex);
-        putInt(CODES, Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
-            draft.orderType.code() << TYPE_SHIFT | draft.timeInForce.code() << TIME_IN_FORCE_SHIFT |
-            draft.selfTradePrevention.code() << SELF_TRADE_PREVENTION_SHIFT | (isByQuote ? BY_QUOTE : 0) |
-            (hasStop ? HAS_STOP | WAITING : 0) | (0 == extension ? 0 : EXTENDED));
+        putInt(CODES, OrderCodes.of(draft, 0 != extension));
         putLong(ORDER_ID, draft.orderId);
         putLong(PRICE_TICKS, draft.priceTicks);
         putLong(LEAVES_LOTS, isByQuote ? 0 : draft.quantityLots);
@@ -164,13 +138,13 @@ public final class Order extends OffHeapRecord
     {
         OrderExtensionCodec.put(memory, BookAllocator.offset(ref), NULL_VALUE, NULL_VALUE, NULL_VALUE, NULL_VALUE, 0);
         putLong(ID_WORD_1, ref);
-        set(EXTENDED, true);
+        set(OrderCodes.EXTENDED, true);
     }
 
     void rename(final RequestId id)
     {
         putLong(ID_WORD_0, id.word0());
-        if (!is(EXTENDED))
+        if (!is(OrderCodes.EXTENDED))
         {
             putLong(ID_WORD_1, id.word1());
             return;
@@ -187,7 +161,7 @@ public final class Order extends OffHeapRecord
     void copyTo(final Order copy, final int extension)
     {
         copyTo(copy);
-        if (is(EXTENDED))
+        if (is(OrderCodes.EXTENDED))
         {
             memory.copyTo(BookAllocator.offset(extension()), copy.memory, BookAllocator.offset(extension), LENGTH);
             copy.putLong(ID_WORD_1, extension);
@@ -213,17 +187,17 @@ public final class Order extends OffHeapRecord
     /** Returns the reference to the extension record, or 0. */
     int extension()
     {
-        return is(EXTENDED) ? getInt(ID_WORD_1) : 0;
+        return is(OrderCodes.EXTENDED) ? getInt(ID_WORD_1) : 0;
     }
 
     private long getExtended(final int field)
     {
-        return is(EXTENDED) ? memory.getLong(BookAllocator.offset(extension()) + field) : NULL_VALUE;
+        return is(OrderCodes.EXTENDED) ? memory.getLong(BookAllocator.offset(extension()) + field) : NULL_VALUE;
     }
 
     private int getExtendedInt(final int field)
     {
-        return is(EXTENDED) ? memory.getInt(BookAllocator.offset(extension()) + field) : 0;
+        return is(OrderCodes.EXTENDED) ? memory.getInt(BookAllocator.offset(extension()) + field) : 0;
     }
 
     public long orderId()
@@ -255,7 +229,7 @@ public final class Order extends OffHeapRecord
     /** Returns the number of the order's book side in {@link Books}. */
     int sideNumber()
     {
-        return codes() & BOOK_SIDE_MASK;
+        return codes() & OrderCodes.BOOK_SIDE_MASK;
     }
 
     public Instrument instrument()
@@ -279,7 +253,7 @@ public final class Order extends OffHeapRecord
     public RequestId clientOrderId()
     {
         final long word0 = getLong(ID_WORD_0);
-        if (!is(EXTENDED))
+        if (!is(OrderCodes.EXTENDED))
         {
             return clientOrderId.set(word0, getLong(ID_WORD_1), 0, 0, 0);
         }
@@ -324,53 +298,54 @@ public final class Order extends OffHeapRecord
 
     public Side side()
     {
-        return is(SELL) ? Side.SELL : Side.BUY;
+        return is(OrderCodes.SELL) ? Side.SELL : Side.BUY;
     }
 
     /** Returns the SBE code of the side. */
     public int sideCode()
     {
-        return BUY_CODE + (codes() & SELL) * (SELL_CODE - BUY_CODE);
+        return OrderCodes.BUY_CODE + (codes() & OrderCodes.SELL) * (OrderCodes.SELL_CODE - OrderCodes.BUY_CODE);
     }
 
     public OrderType orderType()
     {
-        return OrderType.of(codes() >>> TYPE_SHIFT & 0xF);
+        return OrderType.of(codes() >>> OrderCodes.TYPE_SHIFT & 0xF);
     }
 
     public TimeInForce timeInForce()
     {
-        return TimeInForce.of(codes() >>> TIME_IN_FORCE_SHIFT & 0x7);
+        return TimeInForce.of(codes() >>> OrderCodes.TIME_IN_FORCE_SHIFT & 0x7);
     }
 
     /** Whether this is a LIMIT_MAKER (post-only) order. */
     public boolean isMakerOnly()
     {
-        return (codes() & 0xF << TYPE_SHIFT) == LIMIT_MAKER;
+        return (codes() & 0xF << OrderCodes.TYPE_SHIFT) == OrderCodes.LIMIT_MAKER;
     }
 
     public boolean isGoodTillDate()
     {
-        return (codes() & 0x7 << TIME_IN_FORCE_SHIFT) == GTD;
+        return (codes() & 0x7 << OrderCodes.TIME_IN_FORCE_SHIFT) == OrderCodes.GTD;
     }
 
     /** Whether an unfilled remainder rests in the book. */
     public boolean mayRest()
     {
-        return hasLimit() && ((codes() & 0x7 << TIME_IN_FORCE_SHIFT) == GTC || isGoodTillDate());
+        return hasLimit() && ((codes() & 0x7 << OrderCodes.TIME_IN_FORCE_SHIFT) == OrderCodes.GTC || isGoodTillDate());
     }
 
     public SelfTradePrevention selfTradePrevention()
     {
-        return SelfTradePrevention.of(codes() >>> SELF_TRADE_PREVENTION_SHIFT & 0x7);
+        return SelfTradePrevention.of(codes() >>> OrderCodes.SELF_TRADE_PREVENTION_SHIFT & 0x7);
     }
 
     /** Returns the SBE codes of side, type, time in force and self-trade prevention, one byte each, lowest first. */
     public int wireCodes()
     {
         final int codes = codes();
-        return sideCode() | (codes >>> TYPE_SHIFT & 0xF) << 8 |
-            (codes >>> TIME_IN_FORCE_SHIFT & 0x7) << 16 | (codes >>> SELF_TRADE_PREVENTION_SHIFT & 0x7) << 24;
+        return sideCode() | (codes >>> OrderCodes.TYPE_SHIFT & 0xF) << 8 |
+            (codes >>> OrderCodes.TIME_IN_FORCE_SHIFT & 0x7) << 16 |
+            (codes >>> OrderCodes.SELF_TRADE_PREVENTION_SHIFT & 0x7) << 24;
     }
 
     /** Returns the limit price, NULL_VALUE for a market order. */
@@ -399,7 +374,7 @@ public final class Order extends OffHeapRecord
     /** Returns the mantissa of the price that reached this stop, while it is queued to trigger; otherwise 0. */
     public long reachedPrice()
     {
-        return is(EXTENDED) ? getExtended(OrderExtensionCodec.REACHED_PRICE) : 0;
+        return is(OrderCodes.EXTENDED) ? getExtended(OrderExtensionCodec.REACHED_PRICE) : 0;
     }
 
     void reachedPrice(final long price)
@@ -410,7 +385,7 @@ public final class Order extends OffHeapRecord
     /** Returns a reused object, valid until the next call on this order. */
     public OrderFieldValues fields()
     {
-        return is(EXTENDED) ?
+        return is(OrderCodes.EXTENDED) ?
             OrderExtensionCodec.getFields(memory, BookAllocator.offset(extension()), fields) : fields.clear();
     }
 
@@ -439,7 +414,7 @@ public final class Order extends OffHeapRecord
     /** Returns the quantity by which self-trade prevention has reduced the order, from feature level 6 on. */
     public long decrementedLots()
     {
-        return is(EXTENDED) ? getExtended(OrderExtensionCodec.DECREMENTED_LOTS) : 0;
+        return is(OrderCodes.EXTENDED) ? getExtended(OrderExtensionCodec.DECREMENTED_LOTS) : 0;
     }
 
     /** Returns the number of amendments while the instrument had a limit on them. */
@@ -458,7 +433,7 @@ public final class Order extends OffHeapRecord
     /** Whether the order has an option, or a counter that is not 0. */
     public boolean hasExtras()
     {
-        return is(EXTENDED) && (!fields().isEmpty() || 0 != (amendmentCount() | decrementedLots()));
+        return is(OrderCodes.EXTENDED) && (!fields().isEmpty() || 0 != (amendmentCount() | decrementedLots()));
     }
 
     /** Whether this stop order triggers on a rising price rather than a falling one. */
@@ -470,18 +445,18 @@ public final class Order extends OffHeapRecord
     /** Whether this is an untriggered stop or a pending order. Neither is in the order book. */
     public boolean isWaiting()
     {
-        return is(WAITING);
+        return is(OrderCodes.WAITING);
     }
 
     /** Whether this is a stop order that has triggered. */
     public boolean isTriggered()
     {
-        return (codes() & (HAS_STOP | WAITING)) == HAS_STOP;
+        return (codes() & (OrderCodes.HAS_STOP | OrderCodes.WAITING)) == OrderCodes.HAS_STOP;
     }
 
     public void isWaiting(final boolean isWaiting)
     {
-        set(WAITING, isWaiting);
+        set(OrderCodes.WAITING, isWaiting);
     }
 
     /** Returns the cluster time when the order expires, NULL_VALUE for never. */
@@ -516,7 +491,7 @@ public final class Order extends OffHeapRecord
     /** Whether the order is sized by a quote amount alone. */
     public boolean isByQuote()
     {
-        return is(BY_QUOTE);
+        return is(OrderCodes.BY_QUOTE);
     }
 
     /**
@@ -542,7 +517,7 @@ public final class Order extends OffHeapRecord
     /** Returns an iceberg's hidden open quantity, 0 for other orders. */
     long hiddenLots()
     {
-        return is(EXTENDED) ? getExtended(OrderExtensionCodec.HIDDEN_LOTS) : 0;
+        return is(OrderCodes.EXTENDED) ? getExtended(OrderExtensionCodec.HIDDEN_LOTS) : 0;
     }
 
     void hiddenLots(final long hiddenLots)
@@ -628,11 +603,11 @@ public final class Order extends OffHeapRecord
         final long shownLots,
         final boolean isTriggered)
     {
-        Invariants.require(!isTriggered || is(HAS_STOP), "a triggered order has a stop price");
+        Invariants.require(!isTriggered || is(OrderCodes.HAS_STOP), "a triggered order has a stop price");
         leavesLots(leavesLots);
         putLong(CUM_LOTS, cumLots);
         putLong(CUM_QUOTE_AMOUNT, cumQuoteAmount);
-        isWaiting(is(HAS_STOP) && !isTriggered);
+        isWaiting(is(OrderCodes.HAS_STOP) && !isTriggered);
         if (shownLots != leavesLots)
         {
             Invariants.require(NULL_VALUE != displayLots(), "only an iceberg has hidden quantity");
@@ -668,35 +643,35 @@ public final class Order extends OffHeapRecord
     /** Whether the order is in the open-order indexes, which it enters when it first rests or waits. */
     public boolean isListed()
     {
-        return is(LISTED);
+        return is(OrderCodes.LISTED);
     }
 
     public void isListed(final boolean isListed)
     {
-        set(LISTED, isListed);
+        set(OrderCodes.LISTED, isListed);
     }
 
     /** Whether the order belongs to an order list. */
     public boolean isInList()
     {
-        return is(IN_LIST);
+        return is(OrderCodes.IN_LIST);
     }
 
     public void joinList()
     {
-        set(IN_LIST, true);
+        set(OrderCodes.IN_LIST, true);
     }
 
     /** Whether the order waits for the working order of its list to fill. */
     public boolean isPending()
     {
-        return is(PENDING);
+        return is(OrderCodes.PENDING);
     }
 
     public void isPending(final boolean isPending)
     {
-        set(PENDING, isPending);
-        set(WAITING, isPending || is(HAS_STOP));
+        set(OrderCodes.PENDING, isPending);
+        set(OrderCodes.WAITING, isPending || is(OrderCodes.HAS_STOP));
         link(NONE, NONE);
     }
 
@@ -706,14 +681,14 @@ public final class Order extends OffHeapRecord
      */
     public void onClosed(final OrderStatus status, final CloseReason reason, final ChainRole role)
     {
-        set(CLOSED, true);
+        set(OrderCodes.CLOSED, true);
         putInt(PAY_HANDLE, status.code() | reason.code() << 8 | role.code() << 16);
         putLong(HELD_AMOUNT, instrument().stepsIndex());
     }
 
     public boolean isClosed()
     {
-        return is(CLOSED);
+        return is(OrderCodes.CLOSED);
     }
 
     public OrderStatus status()
