@@ -48,7 +48,10 @@ public final class ArchiveRequestGuard implements AuthorisationService
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int SNAPSHOT_STREAM_ID = ClusteredServiceContainer.Configuration.snapshotStreamId();
     private static final int RESERVED_REPLAYS = 8;
-    /** Gateways and bridges send nothing to a new leader before they have checked its history. */
+    /**
+     * Extra replay slots for history checks. Gateways and bridges send nothing to a new leader before they have checked
+     * its history, so other readers must not use up these slots.
+     */
     private static final int RESERVED_CHECKS = 4;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -89,7 +92,10 @@ public final class ArchiveRequestGuard implements AuthorisationService
         this.archiveDir = archiveDir;
     }
 
-    /** Installs the guard before the conductor's thread starts. Without that, it rejects every request. */
+    /**
+     * Installs the guard before the archive conductor's thread starts. A guard that is not installed rejects every
+     * request.
+     */
     public ThreadFactory installingBefore(final ThreadFactory factory)
     {
         return (task) ->
@@ -147,7 +153,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
         {
             if (!buffers.admitsReplay(imageId))
             {
-                // Aeron then answers as it does at the limit of replays.
+                // With a limit of 0, Aeron rejects this request with its usual error for too many replays.
                 context.maxConcurrentReplays(0);
             }
             forwardFiltered(request, length, frame);
@@ -175,7 +181,8 @@ public final class ArchiveRequestGuard implements AuthorisationService
         }
         if (sender.correlationId() != ((Image)Reflection.read(info, "image")).correlationId())
         {
-            // A reject would go to the session's owner, who may take it for a fatal error.
+            // The request names another sender's session. Erase the session id, because a reject would go to the
+            // session's owner, who may take it for a fatal error.
             request.putLong(BODY, Aeron.NULL_VALUE);
             return false;
         }
@@ -211,7 +218,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
 
     private boolean checkReader(final UnsafeBuffer request, final Object session) throws ReflectiveOperationException
     {
-        // The four requests have their subject at the same offset.
+        // All four requests below have the id of their recording or replay at the same offset.
         final long id =
             request.getLong(BODY + ReplayRequestDecoder.recordingIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
         return switch (header.templateId())
@@ -222,7 +229,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
                 yield null == replay || session == Reflection.read(replay, "controlSession");
             }
             case ReplayRequestDecoder.TEMPLATE_ID, BoundedReplayRequestDecoder.TEMPLATE_ID -> checkReplay(request, id);
-            // A replay with a token is not authorised again.
+            // Aeron does not authorise a replay that presents a token, so the request for the token must be checked.
             case ReplayTokenRequestDecoder.TEMPLATE_ID -> isOfStream(summaryOf(id), EventStream.STREAM_ID);
             default -> true;
         };
@@ -239,7 +246,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
         final Object summary = summaryOf(recordingId);
         if (!isOfStream(summary, SNAPSHOT_STREAM_ID))
         {
-            // Aeron has the better error for an unknown recording.
+            // An unknown recording is let through, because Aeron's own error for it is clearer.
             return null == summary || isOfStream(summary, EventStream.STREAM_ID);
         }
         final SegmentFiles files = new SegmentFiles(archiveDir, recordingId,
@@ -252,7 +259,8 @@ public final class ArchiveRequestGuard implements AuthorisationService
         {
             return false;
         }
-        // Released readers ask for the whole recording, and ignore Aeron's records.
+        // Readers of earlier releases ask for the whole snapshot and ignore Aeron's session records, so start the
+        // replay after those records.
         final long skipped = Math.max(0, sessionsEnd - from);
         final long length = asked.length();
         new ReplayRequestEncoder().wrap(request, BODY)

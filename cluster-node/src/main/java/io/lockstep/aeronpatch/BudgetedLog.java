@@ -42,7 +42,10 @@ final class BudgetedLog implements RawLog
         return LogBufferDescriptor.computeLogLength(termLength, LogBufferDescriptor.PAGE_MIN_SIZE);
     }
 
-    /** @param itsEvictor stops the buffer's growth, has it freed, and logs the reason that it is given. */
+    /**
+     * @param itsEvictor called with the reason for an eviction. It stops the buffer's growth, has the buffer freed, and
+     *     logs the reason.
+     */
     void classify(final Priority itsPriority, final Consumer<String> itsEvictor)
     {
         priority = itsPriority;
@@ -96,7 +99,10 @@ final class BudgetedLog implements RawLog
         return hasGrown;
     }
 
-    /** Whether it has taken no more than a session with the documented term length, and its client has logged on. */
+    /**
+     * Whether the buffer's client has logged on, and the buffer uses no more memory than a session with the documented
+     * term length.
+     */
     boolean isSmall()
     {
         return usedBytes <= SESSION_BYTES && Priority.ANONYMOUS != priority;
@@ -108,7 +114,10 @@ final class BudgetedLog implements RawLog
         return usedBytes;
     }
 
-    /** What a replay may touch before an eviction can stop it: half a term. Shorter terms live off the floors. */
+    /**
+     * The bytes that a replay may still touch before an eviction can stop it: at most half a term. It is 0 for terms
+     * shorter than the log's, because the budget's floors leave enough room for those.
+     */
     long runAheadBytes()
     {
         if (isEvicted || isImage || Priority.NODE == priority || termLength() < LogBufferAllocator.LOG_TERM_LENGTH)

@@ -198,7 +198,10 @@ public final class CatalogImage
         }
     }
 
-    /** Older events may be attached to a recording. A catalog that has lost a purge names a file that is gone. */
+    /**
+     * Whether an earlier start position is valid because older segments of events were attached to the recording. A
+     * catalog that has lost a purge also has an earlier start, but the segment file at that start is gone.
+     */
     private boolean isExtended(final StoredRecording recording)
     {
         return recording.isEvents() &&

@@ -26,11 +26,15 @@ import java.nio.ByteOrder;
  * checks neither length. Aeron Cluster and Aeron Archive allocate a buffer of the declared length before they
  * authenticate the sender, so a declared length of 2 GB would kill the node.
  * <p>
- * It also drops requests' padding that no message causes. The driver zeroes all that a padding frame's header declares.
+ * On request streams it also drops padding frames that no real message could have caused, because the driver zeroes the
+ * whole length that a padding frame's header declares.
  */
 public final class DatagramLengthFilter extends SelectedReceiveEndpoint
 {
-    /** The log takes messages of up to 2 MiB, and the smallest MTU doubles their length. */
+    /**
+     * The longest padding that a real message can cause. The log takes messages of up to 2 MiB, and at the smallest MTU
+     * the frame headers double their length.
+     */
     static final int MAX_PADDING_LENGTH = 4 * 1024 * 1024;
 
     private static final int INGRESS_STREAM_ID = AeronCluster.Configuration.ingressStreamId();
@@ -126,7 +130,8 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
     private static boolean isCausedByMessage(final long termOffset, final int paddingLength)
     {
         final long end = termOffset + paddingLength;
-        // A message has at most an eighth of a term, and a quarter with its headers.
+        // A message takes at most an eighth of a term, or a quarter with its frame headers. Padding at the end of a
+        // term ends at the term length, which is a power of two.
         return paddingLength <= Configuration.MAX_UDP_PAYLOAD_LENGTH ||
             1 == Long.bitCount(end) && paddingLength <= Math.min(end / 4, MAX_PADDING_LENGTH);
     }

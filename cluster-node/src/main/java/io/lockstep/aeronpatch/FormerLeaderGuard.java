@@ -71,7 +71,8 @@ public final class FormerLeaderGuard implements Runnable
 
     private void onNominated(final Object current) throws ReflectiveOperationException
     {
-        // A starting node names itself as the leader until it knows one.
+        // Only a former leader is delayed. A starting node is excluded, because it names itself as the leader until it
+        // knows one.
         if (isNodeStartup.getBoolean(current) ||
             context.clusterMemberId() != ((ClusterMember)leaderMember.get(agent)).id())
         {

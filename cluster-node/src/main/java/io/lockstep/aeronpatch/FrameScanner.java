@@ -72,7 +72,8 @@ public final class FrameScanner
         while (position < to && isIntact(position))
         {
             final int frame = load(position, HEADER_LENGTH);
-            // The reverse is no fault: a new term may begin in the middle of a message that was not replicated.
+            // A continuation fragment outside a message is corrupt. A message that lacks its last fragment is not: a
+            // new leadership term may begin in the middle of a message that was not fully replicated.
             if (position > from && !isInMessage && !RecordedFrames.beginsMessage(window, frame))
             {
                 break;
@@ -183,8 +184,9 @@ public final class FrameScanner
     }
 
     /**
-     * Padding fills a term. In the events it also stands for those whose loss was accepted, and at the end for one that
-     * an earlier release left unfinished. It has no checksum, so what follows must confirm its length.
+     * Whether this is valid padding. Padding normally fills the rest of a term. In the event recording it also replaces
+     * events whose loss was accepted, or a last event that an earlier release left unfinished. Padding has no checksum,
+     * so what follows it must confirm its length.
      */
     private boolean isPadding(final long position, final int length, final int alignedLength)
     {
@@ -194,7 +196,9 @@ public final class FrameScanner
             (end == recording.stopPosition() || end == readLimit || hasSoundHeader(end, load(end, HEADER_LENGTH))));
     }
 
-    /** Without a seal, the payload's checksum proves only the aligned length. */
+    /**
+     * Checks the exact length of a frame that has no seal. The payload's checksum then proves only the aligned length.
+     */
     private boolean isLengthPlausible(final int frame)
     {
         final int length = RecordedFrames.length(window, frame);

@@ -11,12 +11,13 @@ import org.agrona.collections.Long2ObjectHashMap;
 import java.nio.ByteOrder;
 
 /**
- * Tells the allocator which ingress images belong to open sessions. A session's image is the first that names it, so a
- * guessed session id gains at most one image a later eviction. Confined to the consensus module's thread.
+ * Tells the allocator which ingress images belong to open sessions, so that those are evicted later. Only the first
+ * image that names a session counts as its image, so guessing a session id protects at most one image. Confined to the
+ * consensus module's thread.
  */
 final class IngressLogonTracker
 {
-    /** A keep-alive has it at the same offset. */
+    /** A session message and a keep-alive have the session id at the same offset. */
     private static final int SESSION_ID_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + SessionMessageHeaderDecoder.clusterSessionIdEncodingOffset();
 
@@ -40,7 +41,8 @@ final class IngressLogonTracker
         }
         final long sessionId = buffer.getLong(offset + SESSION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
         final long knownImageId = imageIdBySessionId.get(sessionId);
-        // A session has a new image when this node leads again.
+        // A session may change its image once the old image is gone, as happens when this node becomes the leader
+        // again.
         if (knownImageId != imageId && openSessionById.containsKey(sessionId) && !buffers.exists(knownImageId))
         {
             imageIdBySessionId.keySet().removeIfLong((id) -> !openSessionById.containsKey(id));

@@ -52,9 +52,15 @@ public final class LogBufferAllocator implements LogFactory
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
     /** A buffer takes up to nine of the driver's 65,536 counters. */
     private static final int MAX_BUFFERS = 5_000;
-    /** The budget does not see the publications that wait in the driver's command queue. This is a few hundred. */
+    /**
+     * Limits the driver's command queue to a few hundred commands, because the budget does not see the publications
+     * that wait in that queue.
+     */
     private static final int MAX_QUEUED_BYTES = 64 * 1024;
-    /** Aeron accepts half a term beyond the window, and would then clean all of it in one duty cycle. */
+    /**
+     * How far a frame may lie beyond the receiver window. Aeron accepts half a term, and would then clean all of that
+     * in one duty cycle.
+     */
     private static final int MAX_OVERRUN_BYTES = 2 * DatagramLengthFilter.MAX_PADDING_LENGTH;
     private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -148,7 +154,7 @@ public final class LogBufferAllocator implements LogFactory
         final BudgetedLog image = budget.find(imageId);
         final Priority priority = null == image ? Priority.CLIENT : image.priority();
         final int queuedBytes = ((RingBuffer)read(context, "toDriverCommands")).size();
-        // Clients fill the queue to their limit, so a peer has twice as much.
+        // Clients can fill the queue up to their limit, so peers get twice that limit and are still admitted.
         final int limitBytes = Priority.PEER == priority ? 2 * MAX_QUEUED_BYTES : MAX_QUEUED_BYTES;
         final String lack = Priority.NODE != priority && queuedBytes > limitBytes ?
             "the media driver has " + queuedBytes + " bytes of commands queued, and the limit is " + limitBytes :
@@ -214,13 +220,14 @@ public final class LogBufferAllocator implements LogFactory
     private Priority priorityOfPublication(final UdpChannel channel, final int streamId, final int termLength)
     {
         final boolean isToMember = members.isMember(channel.remoteData());
-        // The leader's log has a tag, which a client's channel loses in the filter.
+        // A tag identifies the leader's log. A client cannot use one, because ReplyChannelFilter removes it.
         if (channel.hasTag() ||
             isToMember && (StoredRecording.LOG_STREAM_ID == streamId || CONSENSUS_STREAM_ID == streamId))
         {
             return Priority.NODE;
         }
-        // Otherwise the replays of consumers on a member's host would outlast every session.
+        // Long terms get only client priority. Otherwise the replays of consumers on a member's host would be evicted
+        // later than every session.
         return isToMember && termLength < LOG_TERM_LENGTH ? Priority.PEER : Priority.CLIENT;
     }
 
@@ -324,7 +331,10 @@ public final class LogBufferAllocator implements LogFactory
         }
     }
 
-    /** The driver's timer would act on the revocation only after a second, in which a replay fills its buffer. */
+    /**
+     * Runs a revoked publication's timer at once. The driver would act on the revocation only after a second, which is
+     * long enough for a replay to fill its buffer.
+     */
     private void stopPublication(final long id)
     {
         final DriverConductor conductor =

@@ -24,11 +24,14 @@ import java.util.function.LongSupplier;
  */
 final class LogBufferBudget
 {
-    /** One more log: that of the next leadership term, or a replay for a catch-up or a background snapshot. */
+    /**
+     * Room for one more log buffer: that of the next leadership term, or of a replay for a catch-up or a background
+     * snapshot.
+     */
     static final long RESERVE_BYTES = 3L * LogBufferAllocator.LOG_TERM_LENGTH;
-    /** The Raft log and the events, once they have wrapped. */
+    /** The memory that the buffers of the Raft log and the events use once all their terms have been touched. */
     static final long LIVE_BYTES = 2 * RESERVE_BYTES;
-    /** A logon takes less, and evicting such a buffer would gain nothing. */
+    /** A buffer up to this size is never evicted, because that would gain nothing. A logon needs less than this. */
     static final long NEGLIGIBLE_BYTES = 32 * 1024;
 
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -77,7 +80,8 @@ final class LogBufferBudget
     {
         this.freeSpace = freeSpace;
         this.maxCount = maxCount;
-        // A quiet exchange runs in less shared memory than its streams could touch.
+        // Cap the reserves on a small file system: a quiet exchange runs in less shared memory than its streams could
+        // touch.
         logReserveBytes = Math.min(RESERVE_BYTES, totalBytes / 16);
         maxOwedBytes = totalBytes / 4;
         owedBytes = Math.min(LIVE_BYTES, maxOwedBytes);
@@ -172,12 +176,14 @@ final class LogBufferBudget
         owedBytes = Math.min(Math.max(0, LIVE_BYTES - ownBytes), maxOwedBytes);
         runAheadBytes = aheadBytes;
 
-        // A background snapshot reads the previous one and writes the next, while the replay of the log lingers.
+        // Add room for two snapshots: a background snapshot reads the previous one and writes the next, while its
+        // replay of the log still lingers.
         final long reserveBytes = logReserveBytes + Math.min(2 * snapshotBytes, logReserveBytes / 2);
-        // The node is using its reserve as intended, and needs no second one meanwhile.
+        // What the node's own buffers have taken from the reserve counts as free: that is the reserve's purpose, so no
+        // client is evicted to refill it.
         final long borrowedBytes = Math.min(Math.max(0, ownBytes - LIVE_BYTES) + ownSnapshotBytes, reserveBytes);
         long returningBytes = borrowedBytes;
-        // But large buffers must make room before the small ones reach their floor.
+        // Even so, keep the clients' floor free, so that large buffers are evicted before small ones reach that floor.
         final long keptBytes = Math.max(reserveBytes, borrowedBytes + floorBytes(Priority.CLIENT));
         for (int i = 0; i < logs.size(); i++)
         {
@@ -197,7 +203,10 @@ final class LogBufferBudget
         }
     }
 
-    /** Null if there is none. A node may be short of its reserve for good, so this allocates nothing. */
+    /**
+     * Returns the next buffer to evict, or null. It allocates nothing, because a node may be short of its reserve
+     * permanently and then calls it at every check.
+     */
     private BudgetedLog nextVictim(final long reserveBytes, final long returningBytes)
     {
         BudgetedLog victim = null;
@@ -213,7 +222,10 @@ final class LogBufferBudget
         return victim;
     }
 
-    /** Other programs may have taken the reserve, and a node without its peers or its sessions serves no client. */
+    /**
+     * The free memory below which a buffer is evicted. Small buffers and those of peers need only their floor: other
+     * programs may have taken the reserve, and a node without its peers or its sessions serves no client.
+     */
     private long neededBytes(final BudgetedLog log, final long reserveBytes)
     {
         return log.isSmall() || Priority.PEER == log.priority() ? floorBytes(log.priority()) : reserveBytes;

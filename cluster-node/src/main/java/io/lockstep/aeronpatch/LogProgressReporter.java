@@ -7,7 +7,10 @@ import io.aeron.status.ReadableCounter;
 
 import java.lang.reflect.Field;
 
-/** Reports each change of what a node has promised its peers. It runs on the consensus module's thread. */
+/**
+ * Reports each change of a node's appended position, committed position and last voted term. It runs on the consensus
+ * module's thread.
+ */
 public final class LogProgressReporter implements Runnable
 {
     private final ConsensusModule.Context context;

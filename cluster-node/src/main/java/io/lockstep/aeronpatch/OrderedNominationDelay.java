@@ -38,8 +38,9 @@ public final class OrderedNominationDelay extends Random
     }
 
     /**
-     * Lets member 0 go first in this node's first election, also if it is the last to start and has yet to compare its
-     * clock. Consumers try that member first, and a follower that serves them costs more processor time.
+     * If this node has no log, lets member 0 go first in its first election, even if member 0 starts last and has yet
+     * to compare its clock. Consumers try member 0 first, and serving them costs more processor time if that member is
+     * a follower.
      */
     public OrderedNominationDelay withoutLog(final boolean hasNoLog)
     {

@@ -45,12 +45,12 @@ final class ReplyChannelFilter
     private static final int PADDING = 32;
     /** A lingering publication keeps its buffers. This is Aeron's default. */
     private static final long MAX_LINGER_NS = TimeUnit.SECONDS.toNanos(5);
-    /** They say how the client is reached, and cost the node no memory. */
+    /** The URI parameters that are always kept. They say how the client is reached, and cost the node no memory. */
     private static final Set<String> ADDRESSING = Set.of(
         ENDPOINT_PARAM_NAME, INTERFACE_PARAM_NAME, MDC_CONTROL_PARAM_NAME, MDC_CONTROL_MODE_PARAM_NAME, TTL_PARAM_NAME,
         RESPONSE_CORRELATION_ID_PARAM_NAME, RESPONSE_ENDPOINT_PARAM_NAME, STREAM_ID_PARAM_NAME, ALIAS_PARAM_NAME,
         FLOW_CONTROL_PARAM_NAME, GROUP_PARAM_NAME, GROUP_TAG_PARAM_NAME, EOS_PARAM_NAME);
-    /** Fits each message that Aeron sends in one frame, but for a list of endpoints. */
+    /** Large enough for each of Aeron's replies to fit in one frame, not counting a list of endpoints. */
     private static final int MIN_MTU = 512;
 
     private final int minMtu;
@@ -128,7 +128,8 @@ final class ReplyChannelFilter
             return switch (name)
             {
                 case LINGER_PARAM_NAME -> SystemUtil.parseDuration(name, value) <= MAX_LINGER_NS;
-                // The client's path may not carry longer datagrams, or the client may not reassemble shorter ones.
+                // Keep the client's MTU: its network path may not carry longer datagrams, and the client may not
+                // reassemble messages that a shorter MTU would fragment.
                 case MTU_LENGTH_PARAM_NAME -> isMtu(SystemUtil.parseSize(name, value));
                 // A negative offset would overwrite the frame's header.
                 case CHANNEL_SEND_TIMESTAMP_OFFSET_PARAM_NAME -> value.matches("reserved|\\d{1,5}");

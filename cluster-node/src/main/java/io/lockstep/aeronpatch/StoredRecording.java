@@ -44,7 +44,7 @@ public record StoredRecording(SegmentFiles files, long stopPosition, int streamI
         return SegmentFiles.name(id(), files.beginOfFile(position));
     }
 
-    /** Names the content in a message. */
+    /** Returns the word for the recording's content in log and error messages. */
     public String content()
     {
         if (isLog())

@@ -48,7 +48,7 @@ public final class VerifyingReplayBuffer extends UnsafeBuffer
 
         return context.replayChecksum(CRC_32C).recordChecksum((address, offset, length) ->
         {
-            // The catalog's entries get their checksums here too.
+            // The archive also calls this for catalog entries, which must not be sealed.
             if (address == recorded.addressOffset())
             {
                 FrameSeal.put(recorded, offset - RecordedFrames.HEADER_LENGTH);
@@ -85,7 +85,7 @@ public final class VerifyingReplayBuffer extends UnsafeBuffer
             RecordedFrames.isZero(this, frame + RecordedFrames.HEADER_LENGTH, (int)end) && endsTerm(frame);
     }
 
-    /** Only the events can have padding elsewhere, see {@link FrameScanner}. */
+    /** Whether padding is valid here: it must end its term, except in the events. See {@link FrameScanner}. */
     private boolean endsTerm(final int frame)
     {
         return EventStream.STREAM_ID == RecordedFrames.streamId(this, frame) ||

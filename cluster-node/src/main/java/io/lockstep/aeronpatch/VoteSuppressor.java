@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class VoteSuppressor
 {
-    /** After this time without a leader, the node stops canvassing. A peer would else start term after term. */
+    /**
+     * After this time without a leader, the node stops canvassing. Otherwise a peer would start one term after another.
+     */
     private static final long CANVASS_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -14,8 +14,8 @@ import static io.lockstep.core.book.BookPrefetcher.MAX_COMMANDS;
 
 /**
  * Prefetches what upcoming new orders will read outside the books: accounts, balances, and the indexes of client order
- * ids. As in {@link BookPrefetcher}, each step runs for all orders before the next. A read among the work of decoding
- * would overlap with no other, so an announcement reads nothing.
+ * ids. As in {@link BookPrefetcher}, each step runs for all orders before the next. Announcing an order reads none of
+ * these, because a cache miss during decoding would overlap with no other miss.
  */
 final class AccountPrefetcher
 {
@@ -26,7 +26,10 @@ final class AccountPrefetcher
     private final long[] accountIds = new long[MAX_COMMANDS];
     private final RequestId[] clientOrderIds = new RequestId[MAX_COMMANDS];
     private final int[] accounts = new int[MAX_COMMANDS];
-    /** Two for each order: first the ids of its assets, and then the handles of its balances. */
+    /**
+     * Two entries for each order. They hold the ids of its assets at first, which are then overwritten with the handles
+     * of its balances.
+     */
     private final int[] balances = new int[2 * MAX_COMMANDS];
     private final int[] closedIdHashes = new int[MAX_COMMANDS];
     private final int[] openIdHashes = new int[MAX_COMMANDS];
@@ -68,7 +71,10 @@ final class AccountPrefetcher
         count = 0;
     }
 
-    /** Reads the open order that a new one is linked to, and the kept order that its close evicts. */
+    /**
+     * Prefetches each account's newest open order, to which a new order is linked, and its oldest kept closed order,
+     * which is evicted when another one is kept.
+     */
     private long readOwnOrders()
     {
         long read = 0;

@@ -90,7 +90,8 @@ final class ApiKeyHandler
         {
             return RejectCode.ALREADY_EXISTS;
         }
-        // A key without its account would belong to whoever gets that id. A key file was always allowed to have one.
+        // A key for an unknown account would belong to whoever later gets that account id. Imports are exempt, because
+        // key files have always been allowed to hold such keys.
         if (ApiKeyAction.IMPORT != action && ApiKeyState.NO_ACCOUNT != key.accountId &&
             null == state.ubs.account(key.accountId))
         {
@@ -113,7 +114,8 @@ final class ApiKeyHandler
         {
             return RejectCode.INVALID_COMBINATION;
         }
-        // The sender made the sealed bytes from the version that it knew. They would undo any later change.
+        // The sender derived the sealed bytes from the version that it knew. Storing them over a later version would
+        // undo that change.
         return ApiKeyAction.RESTORE == action || stored.version == key.version ?
             RejectCode.NONE : RejectCode.API_KEY_CHANGED;
     }
@@ -134,7 +136,7 @@ final class ApiKeyHandler
         };
         if (ApiKeyAction.CONFIGURE != action)
         {
-            // A key that rotates itself keeps its issuer. Otherwise that person could approve it after a restore.
+            // A key that rotates itself keeps its issuer. Otherwise the issuer could approve the key after a restore.
             final boolean isOwnRotation = ApiKeyAction.ROTATE == action && key.issuedBy.equals(key.name);
             stored.issuedBy.set(isOwnRotation ? stored.issuedBy : key.issuedBy);
             stored.issuedTimeNs = ApiKeyAction.RESTORE == action ? key.issuedTimeNs : state.nowNs;

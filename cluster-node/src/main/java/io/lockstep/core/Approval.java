@@ -40,7 +40,10 @@ public final class Approval
     public long expireTimeNs;
     /** The person who asked. For a key that was not approved yet, that is its issuer. */
     public long personId;
-    /** The requester as a person of its own. For the approval of a key, that key. */
+    /**
+     * The requester's own person id, even if it is a key that is not approved yet. For the approval of a key, that
+     * key's id.
+     */
     public long keyPersonId;
 
     Approval clear(final ApprovalKind newKind, final Requester requester)

@@ -91,7 +91,10 @@ final class ApprovalGate
         return admitRequest();
     }
 
-    /** Otherwise one administrator could issue a cashier's key, and use it before or after revoking it. */
+    /**
+     * Rejects money commands from a revoked or unapproved key. Otherwise one administrator could issue a cashier's key,
+     * and use it before or after revoking it.
+     */
     RejectCode checkKeyMayMoveMoney()
     {
         if (!isStrict())
@@ -159,7 +162,10 @@ final class ApprovalGate
             state.apiKeys.isRevoked(requester.name);
     }
 
-    /** A key that rotates itself stays the person that it was. */
+    /**
+     * Whether a newly issued key needs approval. A key that rotates itself does not, because it remains the same
+     * person.
+     */
     private boolean needsApproval(final Name key)
     {
         return approvals.hasRules() && Requester.personId(key, true) != requester.personId;
@@ -187,8 +193,8 @@ final class ApprovalGate
     }
 
     /**
-     * Ends what a staff key has requested or permitted, because its old secret may have leaked. A permit from below
-     * feature level 8 does not name its approver, so it ends too.
+     * Expires the approvals that a staff key has requested or permitted, because its old secret may have leaked. A
+     * permit from below feature level 8 does not name its approver, so it expires too.
      */
     void onSecretWithdrawn(final Name key)
     {

@@ -97,7 +97,8 @@ final class ApprovalHandler
         }
         if (ApprovalKind.KEY == approval.kind)
         {
-            // Without this record the key would be a person of its own. To decline a key, revoke it.
+            // Declining would remove this record, and the key would then count as an approved, separate person. To
+            // decline a key, revoke it.
             return reject(RejectCode.INVALID_COMBINATION, 0);
         }
         if (gate.isStrict() && approval.kind.needsResend() && !money.decline(approval.accountId, approval.transferId))

@@ -9,7 +9,10 @@ import io.lockstep.sbe.order.OrderFieldValues;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/** Turns a replacement that states the total of its chain into the order for the unfilled rest. Reused. */
+/**
+ * Plans the order for the unfilled rest of a chain, which is a series of orders that replace one another. The
+ * replacement states the total quantity of the whole chain. The object is reused.
+ */
 final class ChainPlanner
 {
     private final PlaceOrder rest = new PlaceOrder();
@@ -21,13 +24,13 @@ final class ChainPlanner
         rest.stopPrice = NULL_VALUE;
     }
 
-    /** Whether a positive total leaves nothing to place. */
+    /** Whether the chain has already filled this positive total quantity, so that nothing is left to place. */
     static boolean isFilled(final long totalQuantity, final Order old)
     {
         return totalQuantity > 0 && totalQuantity - earlierQuantity(old) <= ownQuantity(old);
     }
 
-    /** Whether a replacement was sized for another filled quantity than the chain has now. */
+    /** Whether the filled quantity that a replacement assumes differs from what the chain has filled by now. */
     static boolean hasMissedFill(final OrderFieldValues options, final Order old)
     {
         if (null == options || !options.has(OrderField.CHAIN_FILLED_QUANTITY))

@@ -43,7 +43,8 @@ final class ClosureHandler
             events.onCommandRejected(code, NULL_VALUE, NULL_VALUE, 0, 0, NO_REQUEST_ID);
             return outcome.reject(code);
         }
-        // A restore always takes effect: the backup may come from a site that was superseded afterwards.
+        // Otherwise a closure can only become stronger. RESTORE always takes effect, because the backup may come from a
+        // site that was superseded afterwards.
         final boolean isNewReason = ClosureReason.RESTORE == reason || state.recovery.mayWeakenClosure(requester) ?
             reason != state.closure : reason.code() > state.closure.code();
         if (!isNewReason && idFloor <= Math.min(state.nextOrderId, state.nextTradeId))

@@ -37,7 +37,8 @@ final class DisconnectHandler
         if (null != accounts)
         {
             accounts.forEachInt((accountIndex) -> collect(accountIndex, OrderField.SESSION_ID, sessionId));
-            // The set's order differs between a node that was restored and one that was not.
+            // Sort for determinism: the set's iteration order differs between a node that loaded a snapshot and one
+            // that did not.
             orderIds.sort(null);
         }
         return !orderIds.isEmpty();

@@ -93,7 +93,10 @@ public interface ExchangeEvents
     /** The thresholds of an asset changed. NULL_VALUE stands for none. */
     void onApprovalRuleChanged(int assetId, ApprovalRule rule);
 
-    /** The account and the transfer id are those of a ConfirmHolds. The closure is unchanged. */
+    /**
+     * The site's state changed. The account and the transfer id are set by a ConfirmHolds command. {@code closure} is
+     * the current closure, which this event does not change.
+     */
     void onSiteChanged(
         SiteChange change, long epoch, long accountId, RequestId transferId, ClosureReason closure, long lastTradeId);
 

@@ -102,7 +102,10 @@ final class ExchangeState
         orders.keepsTradedIds(Feature.TRADED_IDS.isOn(featureLevel));
     }
 
-    /** Most rules read their limit from the table. These two keep state that depends on it. */
+    /**
+     * Sets a limit. Most rules read their limit from the table, but the settlement lag and the transfer log keep state
+     * that depends on theirs.
+     */
     void limit(final LimitKind kind, final long value)
     {
         limits.set(kind, value);

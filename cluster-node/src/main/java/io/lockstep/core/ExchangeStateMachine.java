@@ -123,7 +123,7 @@ public final class ExchangeStateMachine
         return Math.max(state.nowNs, timestampNs);
     }
 
-    /** Returns the time by which money commands are forgotten. It is cluster time, except after a leap. */
+    /** Returns the time that decides when money commands are evicted: cluster time, less any recent leap. */
     public long retentionTimeNs()
     {
         return state.retention.timeNs(state.nowNs);
@@ -589,7 +589,7 @@ public final class ExchangeStateMachine
         return beginChange() ? site.beginEpoch(tokenDigest) : outcome;
     }
 
-    /** Frees the corrections of the requester's session from the second person, if the digest is the epoch's. */
+    /** Lets the requester's session send corrections without approval, if the digest matches the epoch's token. */
     public CommandOutcome claimRestore(final long tokenDigest)
     {
         return beginChange() ? site.claim(tokenDigest) : outcome;
@@ -704,7 +704,7 @@ public final class ExchangeStateMachine
         return money.withdrawalState(accountId, transferId);
     }
 
-    /** The verdict of a rejected order or move, or of quotes, was evicted. From now on a resend is stale. */
+    /** Records that the stored result of a rejected order, a move or quotes was evicted, so a resend is now stale. */
     public void onVerdictEvicted(final long accountId, final long requestTimeNs)
     {
         final Account account = state.ubs.account(accountId);

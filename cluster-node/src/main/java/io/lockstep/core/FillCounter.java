@@ -28,7 +28,9 @@ final class FillCounter
         final int instrumentId = draft.instrument.instrumentId();
         leftFills = state.fillLimits.inForce(instrumentId);
         wantedLots = draft.quantityLots;
-        // A fill takes at least one lot. With any other mode, an order that can fill meets none to prevent.
+        // A fill takes at least one lot, so an order with no more lots than the limit fits. EXPIRE_MAKER is the
+        // exception, because each expired own order counts too. In other modes, an order that can fill meets no own
+        // order.
         final boolean expiresOwn = SelfTradePrevention.EXPIRE_MAKER == draft.selfTradePrevention;
         if (Long.MAX_VALUE == leftFills || (wantedLots <= leftFills && !expiresOwn))
         {
@@ -39,7 +41,8 @@ final class FillCounter
         for (long ticks = opposite.bestTicks(); goesOn(); ticks = opposite.worseTicks(ticks))
         {
             final int level = opposite.level(ticks);
-            // An iceberg's next slice goes to the back, so the level trades in rounds, each in the order of the first.
+            // An iceberg's next slice goes to the back of the queue, so the level trades in rounds. Every round visits
+            // the makers in the same sequence.
             boolean hasMore = true;
             for (long round = 0; hasMore && goesOn(); round++)
             {
@@ -58,7 +61,7 @@ final class FillCounter
         return wantedLots > 0 && leftFills > 0;
     }
 
-    /** Counts the maker's part in a round. Returns whether it has a slice for the next round. */
+    /** Counts the maker's slice for this round. Returns whether the maker has a slice for the next round. */
     private boolean meet(final boolean isExpired, final long round)
     {
         final long hiddenLots = isExpired ? 0 : maker.leavesLots() - maker.shownLots();

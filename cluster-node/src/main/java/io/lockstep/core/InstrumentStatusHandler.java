@@ -39,7 +39,10 @@ final class InstrumentStatusHandler
         this.outcome = outcome;
     }
 
-    /** Setting HALT after a halt of all trading is no duplicate: it keeps the instrument out of the resume. */
+    /**
+     * Setting HALT after a halt of all trading is not a duplicate: the instrument then stays halted when trading
+     * resumes.
+     */
     CommandOutcome setStatus(final int instrumentId, final InstrumentStatus status)
     {
         final Instrument instrument = state.referenceData.instrument(instrumentId);
@@ -105,7 +108,7 @@ final class InstrumentStatusHandler
         return isChange ? outcome : outcome.duplicate();
     }
 
-    /** The outcome counts instruments in place of orders. */
+    /** The outcome's count of affected orders is the number of resumed instruments. */
     CommandOutcome resumeTrading()
     {
         int resumed = 0;

@@ -80,7 +80,10 @@ final class InstrumentUpdateHandler
         return outcome.withCancelledOrders(openBefore - state.orders.openCount());
     }
 
-    /** The price need not fit the rules, because a correction may restore that of a trade under earlier ones. */
+    /**
+     * The price need not fit the current rules, because a correction may restore the price of a trade under earlier
+     * rules.
+     */
     CommandOutcome setReferencePrice(final int instrumentId, final long price)
     {
         final Instrument instrument = state.referenceData.instrument(instrumentId);
@@ -105,7 +108,7 @@ final class InstrumentUpdateHandler
         return outcome.reject(code);
     }
 
-    /** Returns what a remembered price becomes under new rules. */
+    /** Returns a stored last or best price under new rules. Only lower feature levels round it to fit them. */
     private long remembered(final long price, final InstrumentDefinition next)
     {
         return Feature.EXACT_PRICES.isOn(state.featureLevel) ? price : next.fit(price);
@@ -143,7 +146,10 @@ final class InstrumentUpdateHandler
         return NULL_VALUE == quantity || 0 == quantity % next.lotSize();
     }
 
-    /** Whether this is a stop that no trade has reached, but that the rounding of level 7 would trigger. */
+    /**
+     * Whether this is a stop that no trade has reached, but that would trigger once feature level 7 has rounded the
+     * stored prices to the new tick size.
+     */
     private boolean isReachedByRounding(final Order stop, final InstrumentDefinition next)
     {
         final long lastPrice = stop.instrument().triggerPrice();
@@ -233,7 +239,10 @@ final class InstrumentUpdateHandler
         }
     }
 
-    /** Pending orders are in no book. They follow their working order, or the first of them that is due, by id. */
+    /**
+     * Adds an order's id, then those of its list's pending orders, which are in no book. Their ids follow that of the
+     * working order, or of the first pending order if the list is due for activation.
+     */
     private void addWithPending(final Order first, final LongArrayList ids)
     {
         ids.addLong(first.orderId());

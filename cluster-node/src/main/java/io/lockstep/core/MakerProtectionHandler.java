@@ -76,13 +76,16 @@ final class MakerProtectionHandler
         }
     }
 
-    /** A quote from an auction is a plain limit order. */
+    /** Protects post-only orders outside lists, and quotes. A quote placed during an auction is a plain limit order. */
     private boolean isProtected(final Order open)
     {
         return open.isMakerOnly() ? !open.isInList() : quotes.isQuoteOfAnyInstrument(open);
     }
 
-    /** It waits for the end of the taker's matching, because a FOK or MARKET order has planned with these quotes. */
+    /**
+     * Cancels the quotes of tripped accounts. This runs only after the taker has finished matching, because a FOK or
+     * MARKET order was planned with these quotes in the book.
+     */
     void pullTripped()
     {
         while (!tripped.isEmpty())

@@ -32,7 +32,10 @@ final class MatchingEngine
     private final StopTrigger stops;
     private final BalanceLeg leg = new BalanceLeg();
     private final Order maker;
-    /** The part of the taker's quote amount that DECREMENT has used. Such an order closes within one match. */
+    /**
+     * The part of the taker's quote amount that DECREMENT has used. An order by quote amount never rests, so the value
+     * need not outlive one match.
+     */
     private long decrementedAmount;
 
     MatchingEngine(final ExchangeState state, final ExchangeEvents events)
@@ -304,8 +307,8 @@ final class MatchingEngine
     void amend(final Order order, final long lots)
     {
         assert lots > 0 && lots < order.leavesLots() : "an amendment leaves a part of the order";
-        // The hold may be an estimate, or a part of a pair's hold, so it shrinks in proportion. Rounding must not
-        // leave a limit order more than it can spend.
+        // Release a proportional share of the hold, because the hold may be an estimate or part of an OCO pair's hold.
+        // The share is rounded down, so a limit order also releases whatever its remainder cannot spend.
         final long shareAmount = order.heldAmount() / order.leavesLots() * lots;
         final long releasedAmount = !order.hasLimit() ? shareAmount :
             Math.max(shareAmount, order.heldAmount() - heldFor(order, order.leavesLots() - lots));

@@ -95,7 +95,9 @@ final class MoneyCommandHandler
         return outcome;
     }
 
-    /** A correction repeats a withdrawal of a lost history, which may have paid it. */
+    /**
+     * Marks a withdrawal that a correction repeats as inherited, because the lost history may have paid it out already.
+     */
     private void inherit(final MoneyCommand command, final BalanceReason reason)
     {
         if (BalanceReason.WITHDRAWAL_HOLD == reason)
@@ -226,12 +228,12 @@ final class MoneyCommandHandler
     }
 
     /**
-     * Checks for a final reject, which a restore may have lost. A deposit from before the restore passes, because that
-     * is how a payment system brings a lost one back.
+     * Rejects a command that was declined, or that predates a restore, which may have lost its final reject. A deposit
+     * from before the restore passes, because a payment system recovers a lost deposit by resending it.
      */
     private RejectCode checkRejected(final MoneyCommand command, final BalanceReason reason)
     {
-        // Staff need adjustments right after the corrections.
+        // Adjustments use the earlier of the two floors, because staff need them right after the corrections.
         final long floorNs =
             BalanceReason.ADJUSTMENT == reason ? state.site.requestFloorNs : state.site.payoutFloorNs();
         final boolean isBeforeRestore = command.hasKeyBeforeRestore || command.requestTimeNs < floorNs;

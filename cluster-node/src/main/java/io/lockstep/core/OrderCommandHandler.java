@@ -99,8 +99,8 @@ final class OrderCommandHandler
             return reject(code, NULL_VALUE, command);
         }
 
-        // This repeats accept(). Below 325 bytes of bytecode C2 inlines this method, runs out of its inlining budget,
-        // and an order takes 4 % more instructions.
+        // This duplicates accept() on purpose. Below 325 bytes of bytecode, C2 inlines this method and runs out of its
+        // inlining budget, and an order then takes 4 % more instructions.
         final int payAssetId = draft.instrument.payAssetId(draft.side);
         draft.receiveHandle = ubs.openBalance(draft.accountIndex, draft.instrument.receiveAssetId(draft.side));
         ubs.hold(draft.payHandle, draft.holdAmount, leg);
@@ -346,7 +346,10 @@ final class OrderCommandHandler
         return outcome;
     }
 
-    /** This is a cancel, so neither a closure nor an order rate may stop it. */
+    /**
+     * Cancels the rest of a chain that has filled its new total. Like any cancel, it ignores a closure of the exchange
+     * and the order rate limits.
+     */
     private CommandOutcome cancelRest(final ReplaceOrder command)
     {
         // A late copy must not cancel a newer order that has reused the client order id.
@@ -539,7 +542,7 @@ final class OrderCommandHandler
             state.memory.addToCounters(target, 0, 1);
         }
 
-        // The partner goes first, so that the command's last report is that of the order which it names.
+        // Amend the OCO partner first, so that the command's last report is for the order that the command names.
         final long partnerId = target.isInList() ? state.lists.partnerOf(target.orderId()) : 0;
         if (0 != partnerId && Order.NONE != state.orders.open(partnerId))
         {
@@ -589,7 +592,8 @@ final class OrderCommandHandler
         target.owner().onOrderForgotten(target.requestTimeNs());
         if (Feature.LATE_CHANGES.isOn(state.featureLevel) && !isAhead(requestTimeNs))
         {
-            // An earlier request that names the new id has meant another order. A move may have the same time.
+            // Advance the order's request time, because an earlier request that names the new id meant another order.
+            // Stay 1 ns short, so that a move with the same request time still applies.
             target.requestTimeNs(Math.max(target.requestTimeNs() + 1, requestTimeNs) - 1);
         }
         oldId.set(target.clientOrderId());

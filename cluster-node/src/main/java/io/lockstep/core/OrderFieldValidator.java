@@ -115,7 +115,7 @@ final class OrderFieldValidator
         return !command.isPegged() && (command.continuesChain() || fitsReplacedEvent(command));
     }
 
-    /** OrderReplaced has neither an expiry nor a display quantity. */
+    /** Whether the OrderReplaced event can describe this order. The event has no expiry and no display quantity. */
     static boolean fitsReplacedEvent(final PlaceOrder command)
     {
         return TimeInForce.GTD != command.timeInForce && NULL_VALUE == command.displayQuantity;

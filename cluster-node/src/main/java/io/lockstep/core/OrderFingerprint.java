@@ -58,7 +58,7 @@ final class OrderFingerprint
         hash = Hashing64.mix(hash, command.expireTimeNs);
         if (null != command.options)
         {
-            // Fingerprints are stored, so the short form keeps its hash, also across a raise of the level.
+            // Fingerprints are stored, so options that fit the short form must hash the same at every feature level.
             hash = Hashing64.mix(hash, command.options.shortFormStrategyId());
             hash = Hashing64.mix(hash, command.options.shortFormStrategyType());
             hash = Hashing64.mix(hash, command.pegPriceType().code() | command.pegOffset() << Byte.SIZE);

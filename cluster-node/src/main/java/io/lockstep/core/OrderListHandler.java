@@ -248,7 +248,10 @@ final class OrderListHandler
             RejectCode.NONE : RejectCode.INVALID_COMBINATION;
     }
 
-    /** A stop price needs no such check, because one that the last price has reached is rejected anyway. */
+    /**
+     * Whether an OCO's LIMIT_MAKER order is priced beyond the last price. The stop order needs no such check, because a
+     * stop price that the last price has reached is rejected anyway.
+     */
     private boolean isBeyondLastPrice(final PlaceOrder command, final OrderDraft draft)
     {
         final long lastPrice = draft.instrument.lastPrice();

@@ -106,7 +106,10 @@ final class OrderRules
         return spendable < draft.holdAmount ? RejectCode.INSUFFICIENT_BALANCE : RejectCode.NONE;
     }
 
-    /** A fill that overtakes a replacement must not reject it, so the minimum applies to the chain's total. */
+    /**
+     * Applies the minimum notional to the chain's total and not to its rest. Otherwise a fill that arrives just before
+     * the replacement could get the replacement rejected.
+     */
     private RejectCode checkSmallRest(final PlaceOrder command, final OrderDraft draft)
     {
         final Instrument instrument = draft.instrument;
@@ -292,7 +295,7 @@ final class OrderRules
         final long display = command.displayQuantity;
         if (NULL_VALUE != display)
         {
-            // The rest of a chain may have shrunk to its last slice.
+            // The rest of a chain may have shrunk to its last slice, so its display quantity may reach its quantity.
             if (display < definition.minQuantity() || (display >= quantity && !command.continuesChain()) ||
                 display <= (quantity - 1) / ExchangeLimits.MAX_ICEBERG_PARTS)
             {
@@ -341,7 +344,8 @@ final class OrderRules
             return withMargin(notional);
         }
 
-        // The order triggers at this price if the market turns at once, and lower if it falls first.
+        // Hold for the highest possible trigger price. It applies if the market rises at once; if the market falls
+        // first, the order triggers lower.
         final long triggerTicks =
             TrailingStopRules.ticksAbove(draft.trailingFromPrice, draft.trailingBps, draft.instrument);
         final long cost = triggerTicks < 0 ? Quantities.OVERFLOW :

@@ -284,7 +284,7 @@ final class QuoteHandler
         return leftAmount >= 0;
     }
 
-    /** This goes first, so that the new orders can use the funds and the prices that it frees. */
+    /** Runs before the new orders are added, so that they can use the funds and the prices that it frees. */
     private void cancelOrReduce(final ReplaceQuotes command)
     {
         int next = quotes.firstQuote();

@@ -68,7 +68,10 @@ final class QuoteSet
         return open.instrumentId() == instrumentId && isQuoteOfAnyInstrument(open);
     }
 
-    /** A trader can guess the next order id, so the id alone does not rule out a stop, an iceberg or a list. */
+    /**
+     * Checks the order's terms as well as its client order id. A trader can guess the next order id, and so give a
+     * quote's client order id to a stop, an iceberg or an order of a list.
+     */
     boolean isQuoteOfAnyInstrument(final Order open)
     {
         return (open.isMakerOnly() || OrderType.LIMIT == open.orderType()) && !open.isInList() &&
@@ -127,7 +130,9 @@ final class QuoteSet
         }
     }
 
-    /** A command with a connection keeps only that connection's quotes, so that all its levels end with it. */
+    /**
+     * A command with a connection id keeps only that connection's quotes, so that a disconnect cancels all its levels.
+     */
     private boolean isOfConnection(final OrderFieldValues options)
     {
         return null == options ||

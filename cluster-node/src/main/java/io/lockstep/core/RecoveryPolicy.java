@@ -11,7 +11,10 @@ import io.lockstep.feature.Feature;
  */
 public final class RecoveryPolicy
 {
-    /** A restore passes through CLOSED, CORRECTING and NONE. The other phases are an operator's detours. */
+    /**
+     * A restore normally passes through CLOSED, CORRECTING and NONE. An operator's other actions lead to the other
+     * phases.
+     */
     public enum Phase
     {
         /** No restore is under way. The exchange may be closed for another reason. */
@@ -44,7 +47,7 @@ public final class RecoveryPolicy
             return isClosedForRestore;
         }
 
-        /** Whether an epoch has begun, and the opening has not yet spent its token. */
+        /** Whether an epoch has begun and its token is still valid, which it is until the exchange opens. */
         public boolean hasToken()
         {
             return hasToken;
@@ -83,7 +86,10 @@ public final class RecoveryPolicy
         return isClosedForRestore ? Phase.CLOSED : Phase.NONE;
     }
 
-    /** Whether a command repeats a change that a restore lost. It passed the checks of persons and statuses before. */
+    /**
+     * Whether a command repeats a change that a restore lost. Such a change has already passed the approval and status
+     * checks in the lost history.
+     */
     public boolean isCorrection(final Requester requester)
     {
         return mayActForTraders(requester) && !needsSecondPerson(requester);
@@ -95,7 +101,7 @@ public final class RecoveryPolicy
         return phase().checksClaims() && requester.claimsCorrection && needsSecondPerson(requester);
     }
 
-    /** An operator may repeat the cancels and the traders' settings of the lost history. */
+    /** Whether the requester may repeat the cancels and the traders' settings of the lost history. */
     public boolean mayActForTraders(final Requester requester)
     {
         return phase().isClosedForRestore && requester.claimsCorrection;
@@ -131,13 +137,15 @@ public final class RecoveryPolicy
         return mayActForTraders(requester) && mayEndCorrections(requester);
     }
 
-    /** The id may belong to an account that the restore lost. */
+    /** During a restore only an operator may, because the id may belong to an account that the restore lost. */
     boolean mayCreateAccount(final Requester requester)
     {
         return !phase().isClosedForRestore || requester.isOperator;
     }
 
-    /** A hold may belong to a withdrawal that the lost history has paid out. */
+    /**
+     * During a restore only a correction may release a hold, because the lost history may have paid the withdrawal out.
+     */
     boolean mayCompleteWithdrawal(final Requester requester, final boolean isSettle)
     {
         return !isDistrusted(requester) && (isSettle || !phase().isClosedForRestore || isCorrection(requester));

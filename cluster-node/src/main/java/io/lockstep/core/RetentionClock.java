@@ -4,15 +4,16 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.feature.Feature;
 
 /**
- * The time by which money commands are forgotten. It is cluster time, less a recent leap. A leap may come from clocks
- * that were wrong, and cluster time cannot follow their correction. Because the leap evicts no transfer id, requests
- * with the true time can be accepted again, and every earlier one is still recognised.
+ * The clock that decides when money commands are evicted from deduplication. It is cluster time, less any recent leap
+ * (a forward jump of several days). A leap may come from wrong system clocks, and cluster time cannot go back when they
+ * are corrected. Because a leap evicts no transfer id, requests with the true time can be accepted again, and every
+ * earlier request is still deduplicated.
  */
 final class RetentionClock
 {
-    /** The length of the leaps that do not count yet; 0 for none. */
+    /** The total length of the leaps that this clock still ignores; 0 for none. */
     long lagNs;
-    /** The cluster time after the last of them. */
+    /** The cluster time at the end of the last ignored leap. */
     long leapEndNs;
     /** The leader's timestamp of the current command. It is set before each one, so no snapshot has it. */
     private long timestampNs;
@@ -34,8 +35,8 @@ final class RetentionClock
     }
 
     /**
-     * Lets the leaps count, unless the clocks were set back since. A restore leaps over time in which the lost history
-     * may have used an expired transfer id again, and the corrections must be able to repeat that.
+     * Stops ignoring the leaps, unless the system clocks were set back since. A restore leaps over time in which the
+     * lost history may have reused an expired transfer id, and the corrections must be able to reuse it too.
      */
     void onRestore(final long nowNs)
     {
@@ -52,7 +53,10 @@ final class RetentionClock
         return nowNs - lagNs;
     }
 
-    /** An earlier request is stale. This bound is never so low that the request's id could have been forgotten. */
+    /**
+     * Returns the earliest request time that is not stale. No request at or after it can have had its transfer id
+     * evicted.
+     */
     long earliestRequestTimeNs(final long nowNs)
     {
         return (0 == lagNs ? nowNs : Math.max(timeNs(nowNs), timestampNs)) - ExchangeLimits.MAX_REQUEST_AGE_NS;

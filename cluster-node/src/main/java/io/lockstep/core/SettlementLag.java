@@ -12,14 +12,14 @@ public final class SettlementLag
     private static final int NO_LIMIT = 0;
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int SAMPLES_PER_LIMIT = 60;
-    /** They span more than twice the limit. */
+    /** This many samples span more than twice the limit on the lag. */
     private static final int MAX_SAMPLES = 128;
 
     private final long[] eventSeqs = new long[MAX_SAMPLES];
     private final long[] timesNs = new long[MAX_SAMPLES];
     private int count;
     private int limitSeconds = NO_LIMIT;
-    /** Follows from the other fields. */
+    /** The time at which the lag reaches its limit. It is derived from the other fields. */
     private long deadlineNs = Long.MAX_VALUE;
 
     SettlementLag()
@@ -58,7 +58,8 @@ public final class SettlementLag
         {
             if (MAX_SAMPLES == count)
             {
-                // The oldest gives the lag, and the later ones decide when it falls below the limit.
+                // Drop the second oldest sample. The oldest gives the current lag, and the later ones decide when the
+                // lag falls below the limit.
                 remove(1);
             }
             add(lastEventSeq, nowNs);

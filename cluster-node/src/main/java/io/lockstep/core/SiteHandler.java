@@ -67,7 +67,10 @@ final class SiteHandler
         return outcome;
     }
 
-    /** The old nodes may have answered requests after the backup was prepared, so the request floor rises again. */
+    /**
+     * Unlocks the API keys and raises the request floor again, because the old nodes may have answered requests after
+     * the backup was prepared.
+     */
     CommandOutcome unlockKeys()
     {
         if (!site.areKeysLocked)
@@ -84,7 +87,10 @@ final class SiteHandler
         return outcome;
     }
 
-    /** Ends what belongs to a restore, as far as the closure has ended. */
+    /**
+     * Unlocks the API keys once the closure is weaker than RESTORE, and drops the restore's token once the exchange
+     * opens.
+     */
     void onClosureChanged()
     {
         if (site.areKeysLocked && state.closure.code() < ClosureReason.RESTORE.code())

@@ -13,7 +13,7 @@ public final class SiteState
 {
     /** 0, or the cluster time of the last restore or promotion in milliseconds. It only rises. */
     public long epoch;
-    /** An earlier request may have had its verdict in a lost history. */
+    /** Earlier requests are stale, because a lost history may already have answered them. */
     public long requestFloorNs = NULL_VALUE;
     /** A withdrawal that was applied up to this time comes from an earlier epoch. */
     public long inheritedUntilNs = NULL_VALUE;
@@ -23,12 +23,12 @@ public final class SiteState
     public long correctorSessionId = NULL_VALUE;
     /** Whether the result of a withdrawal waits for the standby. */
     public boolean isFenced;
-    /** Whether API keys are refused, because a restore may have lost their revocation. */
+    /** Whether API keys are rejected, because a restore may have lost their revocation. */
     public boolean areKeysLocked;
 
     /**
-     * The request floor of withdrawals and transfers. A lost history accepted request times from clocks that were
-     * ahead, and nothing tells the copy of such a request from a new one.
+     * The request floor of withdrawals and transfers. It is later than the general floor, because a lost history
+     * accepted request times from clocks that were ahead, and a resend of such a request looks like a new one.
      */
     public long payoutFloorNs()
     {

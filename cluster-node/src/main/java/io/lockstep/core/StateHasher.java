@@ -17,8 +17,8 @@ import io.lockstep.sbe.order.ChainRole;
 import io.lockstep.sbe.order.OrderFieldValues;
 
 /**
- * Computes the state hash, which is equal on all replicas at the same log position. A rejected command changes only its
- * approvals. It excludes report sequence numbers, id counters, the chain id and the time.
+ * Computes the state hash, which is equal on all replicas at the same log position. The hash excludes report sequence
+ * numbers, id counters, the chain id and the time. A rejected command can change it only through the approvals.
  */
 final class StateHasher implements StateVisitor
 {

@@ -35,7 +35,7 @@ final class StateWalker
     private final Account account;
     private final Order order;
     private final int[] assetIds = new int[ExchangeLimits.MAX_ASSETS];
-    /** So many fit one frame of a snapshot. */
+    /** This many keys fit into one frame of a snapshot. */
     private final long[] tradedIdKeys = new long[128];
 
     StateWalker(final ExchangeState state)

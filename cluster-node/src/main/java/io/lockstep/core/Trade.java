@@ -142,7 +142,7 @@ public final class Trade
         return isAuction;
     }
 
-    /** Whether an order whose first fill this is comes off its account's order rates. */
+    /** Whether an order's first fill removes that order from its account's order rate counts. */
     public boolean isCreditingFirstFills()
     {
         return isCreditingFirstFills;

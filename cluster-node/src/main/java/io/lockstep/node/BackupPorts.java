@@ -12,7 +12,7 @@ import java.net.InetAddress;
 
 /**
  * The ports of a backup, which acts as an extra member. It binds a member's archive and consensus ports, and the nodes
- * answer on the second. So both are taken from the reply ports, which the firewall opens.
+ * answer on the consensus port. Both are therefore taken from the range of reply ports, which the firewall opens.
  */
 final class BackupPorts implements AutoCloseable
 {

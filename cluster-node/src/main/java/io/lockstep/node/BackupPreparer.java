@@ -151,7 +151,8 @@ public final class BackupPreparer implements Runnable
             progress.accept("loading the snapshot and replaying the log");
             node.start(new PreparingService(
                 node.status(), node.logEnd(), isShortened ? cutter::shorten : null, mustCancelAhead));
-            // A timer or a session's end that stops the node shows here, and not as a logon that times out.
+            // If a timer or a session's close stops the node, this wait reports it. Otherwise the logon below would
+            // just time out.
             node.awaitNoSessions();
             manifest = close(source, node, progress);
             if (null != cutter)
@@ -202,7 +203,7 @@ public final class BackupPreparer implements Runnable
         }
     }
 
-    /** The mark stays, so that a crash in between leaves a folder that the next call may clear too. */
+    /** Clears the work folder but keeps its mark, so that the next call may clear it again after a crash. */
     private static void clear(final Path work)
     {
         IoUtil.ensureDirectoryExists(work.toFile(), "target");

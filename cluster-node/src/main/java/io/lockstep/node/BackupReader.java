@@ -51,14 +51,15 @@ public final class BackupReader
         {
             if (null != tail.archive() && HistorySplit.lacksHistory(earlier, tail.archive()))
             {
-                // Without its mark, the download begins anew.
+                // Delete the mark of the earlier download, so that it is downloaded again with its older events.
                 Files.deleteIfExists(earlier.resolve("source"));
             }
         }
         new S3Store(new S3Client(isNamed ? path.getParent().toString() : location, environment), workDir)
             .fetch(isNamed ? last : null, target, System.out::println, (backup) ->
             {
-                // Without the archive, the nodes need this folder's older events.
+                // The older events are left out only if the event archive has them. Otherwise the nodes need them from
+                // this folder.
                 final HistorySplit split =
                     HistorySplit.of(backup, null, new TailOptions(false, tail.archive()), System.out::println);
                 split.applyTo(backup, System.out::println);

@@ -26,18 +26,22 @@ final class BackupVerifier
     {
     }
 
-    /** The value of {@code --before} that gives up a damaged log's rest. No entry ends there, so it names none. */
+    /**
+     * Returns the value of {@code --before} that discards the log from the damage on. No entry ends at that position,
+     * so the value cannot be mistaken for a command's.
+     */
     static long pointOfDamage(final Finding finding)
     {
         return finding.logEnd() + RecordedFrames.HEADER_LENGTH;
     }
 
     /**
-     * Verifies a copy, and cuts off its torn writes.
+     * Verifies a copy, and truncates its torn writes.
      *
      * @param source the folder that was copied.
      * @param before the operator's {@code --before}, or null.
-     * @return the {@link #pointOfDamage} if the log was cut there, because {@code before} allows that; otherwise -1.
+     * @return the {@link #pointOfDamage} if the log was truncated there, because {@code before} allows that; otherwise
+     *     -1.
      * @throws IllegalStateException if the copy is damaged.
      */
     static long verify(final Path source, final Path work, final LogPoint before, final Consumer<String> progress)
@@ -61,7 +65,7 @@ final class BackupVerifier
         final IntegrityStatus status = new IntegrityStatus();
         final Finding first = new StorageRepairer(work, List.of(), status).ofCopy(true).repair();
         final boolean isLogDamaged = State.INTACT != first.state() && first.logEnd() >= 0;
-        // A command before the damage ends the log anyway.
+        // If --before is at or before the damage, the damaged part would be dropped anyway.
         final boolean isCut = isLogDamaged && null != before && before.position() <= pointOfDamage(first);
         final Finding finding = !isCut ? first :
             new StorageRepairer(work, List.of(), status).ofCopy(true).endingLogAt(first.logEnd()).repair();

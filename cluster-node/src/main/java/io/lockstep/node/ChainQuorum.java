@@ -62,7 +62,7 @@ final class ChainQuorum
 
     /**
      * Notes a peer that cannot be compared, because its release or its firewall does not allow that. It counts as
-     * agreeing until the next doubt, but not against a peer that differs.
+     * agreeing until the next catch-up or mismatch, but not while another peer differs.
      */
     void onIncomparable(final int nodeId)
     {
@@ -94,7 +94,8 @@ final class ChainQuorum
         {
             differing.remove(nodeId);
         }
-        // A peer that goes on differing must not move the position away from the one that agrees.
+        // Only a peer's first mismatch raises the doubted position. Otherwise a peer that keeps differing would keep
+        // moving that position beyond the match of the peer that agrees.
         else if (differing.add(nodeId))
         {
             doubtedPosition = Math.max(doubtedPosition, position);

@@ -59,7 +59,7 @@ public final class CommandSession implements AutoCloseable
     private RejectCode result;
 
     /**
-     * @param signer has a key once the session is open, if that has proof of sender.
+     * @param signer receives a key when the session opens, if the session uses proof of sender.
      * @param waiter polls a condition until it holds. Its first argument says what is waited for.
      */
     private CommandSession(
@@ -227,7 +227,8 @@ public final class CommandSession implements AutoCloseable
     {
         waiter.accept("room for " + name, () ->
         {
-            // The egress names a new leader, without which the offer would never succeed.
+            // Poll the egress, because it announces a new leader. After a leader change the offer would otherwise never
+            // succeed.
             pollEgress(name);
             result = null;
             return offer(length);

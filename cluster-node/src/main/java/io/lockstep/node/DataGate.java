@@ -53,7 +53,10 @@ final class DataGate
         creation = new CreationMarker(dataDir);
     }
 
-    /** What the node tells its peers. Until its data is verified, it must not pass for empty. */
+    /**
+     * The state that the node reports to its peers. It is DAMAGED until the data is verified, so that the node is not
+     * mistaken for an empty one.
+     */
     String standing()
     {
         final Finding current = finding;
@@ -68,7 +71,10 @@ final class DataGate
         return State.INTACT == current.state() && !marker.exists() ? ElectionJoinGate.STARTS : ElectionJoinGate.DAMAGED;
     }
 
-    /** Call it before the peers can ask. A new cluster's node would else pass for one with a log, and hold them up. */
+    /**
+     * Call it before the peers can ask for the standing. Otherwise an empty node of a new cluster would seem to have a
+     * log, and its peers would wait for it.
+     */
     void verifyIfEmpty()
     {
         if (!hasFiles())
@@ -95,7 +101,7 @@ final class DataGate
         RestoreGuard.requireInstalled(dataDir);
         NodeRebuilder.discardIncomplete(dataDir);
         finding = storage.newRepairer().repair();
-        // A long log is not read without a pause.
+        // Wait at least as long as this attempt took, so that a long log is not read continuously.
         nextRepairNs = System.nanoTime() + Math.max(REPAIR_INTERVAL_NS, System.nanoTime() - beginNs);
     }
 
@@ -123,7 +129,10 @@ final class DataGate
         return obstacle;
     }
 
-    /** A whole folder of an earlier day is consistent in itself, so only a comparison with the peers can tell. */
+    /**
+     * Compares intact data with the peers. An outdated copy of the whole folder is consistent in itself, so no local
+     * check can detect it.
+     */
     private String pollIntact()
     {
         final NodeStatus leader = leaderStatus();
@@ -149,7 +158,10 @@ final class DataGate
             "node at " + seenPosition + ", so the folder is an old one", finding.committedPosition()));
     }
 
-    /** Nothing is damaged. But the node gives up entries that it has acknowledged, so it counts as having lost them. */
+    /**
+     * Rebuilds a node whose log ends before the leader's begins. Nothing is damaged, but the node discards entries that
+     * it has acknowledged, so it is marked as having lost them.
+     */
     private String pollBehind(final NodeStatus leader, final String gap)
     {
         final String obstacle = obstacleToCopy(leader, finding);
@@ -168,7 +180,7 @@ final class DataGate
 
     private boolean isAheadOf(final NodeStatus leader)
     {
-        // RestoreGuard has the advice for another restore.
+        // Skip a leader of another restore: RestoreGuard reports that case with the right advice.
         return null != leader && !RestoreGuard.isOfOtherRestore(dataDir, leader.raft().restoreId()) &&
             (committedPosition(leader) < finding.committedPosition() ||
             null != finding.lastCommitted() &&
@@ -271,7 +283,10 @@ final class DataGate
         return PeerHttpClient.leaderOfPeers(configuration);
     }
 
-    /** The applied position of an earlier release's leader is as good, because it has applied its term's start. */
+    /**
+     * A leader of an earlier release reports only its applied position. That serves as well, because it has applied the
+     * start of its term.
+     */
     private static long committedPosition(final NodeStatus leader)
     {
         return Math.max(leader.commitPosition(), leader.logPosition());

@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Has new orders rejected while no majority of the nodes has room on its disk. The leader decides, and sends
- * SetDiskGuard through the log. It compares with the replicated state, so a new leader continues where the last ended.
+ * Makes the exchange reject new orders while no majority of the nodes has room on its disk. The leader decides, and
+ * sends SetDiskGuard through the log. It compares its verdict with the replicated state, so a new leader continues
+ * where the previous one stopped.
  */
 final class DiskGuard extends StoppableLoop
 {
@@ -74,7 +75,7 @@ final class DiskGuard extends StoppableLoop
     private void guard()
     {
         final boolean wasFull = status.isDiskFull();
-        // A leader without a reserve only lifts the guard.
+        // A leader that is configured without a reserve never sets the guard, but still lifts it.
         final boolean hasReserve = 0 != configuration.diskReservePercent();
         final boolean isInCharge =
             isReadyLeader.getAsBoolean() && status.featureLevel() >= CommandKind.SET_DISK_GUARD.featureLevel;

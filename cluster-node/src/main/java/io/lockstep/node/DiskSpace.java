@@ -12,10 +12,13 @@ import java.util.function.Predicate;
  */
 record DiskSpace(long freeBytes, long reserveBytes)
 {
-    /** What a snapshot leaves free, a new segment for each recording, and the log until the guard takes effect. */
+    /**
+     * Room for the space that a snapshot must leave free, a new segment for each recording, and the log that is written
+     * before the guard takes effect.
+     */
     private static final long MARGIN_BYTES = 512L * 1024 * 1024;
 
-    /** A purge needs a new snapshot first. That may be larger than the last one. */
+    /** Reserves room for twice the last snapshot, because a purge needs a new snapshot first, which may be larger. */
     static long reserveBytes(final int percent, final long diskBytes, final long snapshotBytes)
     {
         return 0 == percent ? 0 : Math.max(diskBytes / 100 * percent, 2 * snapshotBytes + MARGIN_BYTES);
@@ -28,7 +31,7 @@ record DiskSpace(long freeBytes, long reserveBytes)
     }
 
     /**
-     * Whether new orders must be rejected. They resume at a quarter above the reserve.
+     * Whether new orders must be rejected. They resume once the free space is 25 % above the reserve.
      *
      * @param disks of the nodes that answer.
      */
@@ -44,7 +47,10 @@ record DiskSpace(long freeBytes, long reserveBytes)
         return lacksQuorum(disks, memberCount, (disk) -> disk.freeBytes < disk.reserveBytes / 2);
     }
 
-    /** A silent node cannot replace a full one in the quorum, but silence alone stops nothing. */
+    /**
+     * Whether the nodes with room are no majority. A silent node does not count as having room, but at least one node
+     * must be low, so that silence alone never stops trading.
+     */
     private static boolean lacksQuorum(
         final List<DiskSpace> disks, final int memberCount, final Predicate<DiskSpace> isLow)
     {

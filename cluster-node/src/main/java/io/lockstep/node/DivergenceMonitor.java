@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 final class DivergenceMonitor extends StoppableLoop
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A catch-up can end the confirmation at any time. */
+    /** Short even while the node is confirmed, because a catch-up can revoke the confirmation at any time. */
     private static final long CONFIRMED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long UNCONFIRMED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -235,7 +235,8 @@ final class DivergenceMonitor extends StoppableLoop
         {
             logPositions.set(nodeId, chain.logPosition());
         }
-        // The restored log of a peer that missed a restore would look rolled back.
+        // Ignore the position of a peer that missed a restore. It belongs to the old log, so the restored log would
+        // look rolled back.
         if (chain.hasSameHistory())
         {
             listener.onPeerPosition(nodeId, chain.logPosition());
@@ -244,7 +245,10 @@ final class DivergenceMonitor extends StoppableLoop
         compare(lastChains);
     }
 
-    /** Without start.requires.peers, the status ports may be closed between the nodes. */
+    /**
+     * Confirms the node if no peer answers and start.requires.peers is 0, because the status ports may then be closed
+     * between the nodes.
+     */
     private void confirmWithoutPeers()
     {
         if (!hasAnyPeerAnswered && 0 == configuration.peers().required() && quorum.isPending() &&

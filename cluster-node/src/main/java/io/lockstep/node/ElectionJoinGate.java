@@ -41,7 +41,7 @@ final class ElectionJoinGate
     static final String STARTS = "starts";
     /** The node has no log, and has not joined the cluster since it started. */
     static final String EMPTY = "empty";
-    /** The node has had a log, and cannot prove it. It does not vote. */
+    /** The node has had a log, but cannot verify that it is complete. It does not vote. */
     static final String DAMAGED = "damaged";
     /** Stands for a node of an older release, which does not serve the page. */
     private static final String UNKNOWN = "unknown";

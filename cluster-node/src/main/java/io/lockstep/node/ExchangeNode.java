@@ -106,7 +106,10 @@ public final class ExchangeNode implements AutoCloseable
     private LeaderMover leaderMover;
     private ClockMonitor clockMonitor;
     private RebuildReporter rebuildReporter;
-    /** Links the code that triggers an election, so that the first fail-over need not. Null once it has run. */
+    /**
+     * Loads and links the code that triggers an election, so that the first fail-over does not wait for that. Null once
+     * it has run.
+     */
     private Runnable rehearsal;
     /** False for the service of a bench, which has no events to compare. */
     private volatile boolean hasChain = true;
@@ -188,7 +191,8 @@ public final class ExchangeNode implements AutoCloseable
             closeBackgroundTasks();
             CloseHelper.quietCloseAll(
                 container, consensusModule, eventDisk, archive, integrity, statusPages, mediaDriver, storage);
-            // A restart would meet the same conflict.
+            // Report a truncation conflict as a configuration error, because a restart would only meet the same
+            // conflict.
             throw null == integrity || null == integrity.conflict() ? ex : new SettingsException(integrity.conflict());
         }
     }
@@ -213,7 +217,7 @@ public final class ExchangeNode implements AutoCloseable
         contexts.consensusTasks().runAfterEachCycle(new CatchUpTracker(
             context.electionStateCounter()::get, context.commitPositionCounter()::get, divergenceMonitor.quorum()));
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
-        // Only the exchange's service publishes its position.
+        // Disable flow control for a benchmark's service, because only the exchange's service publishes its position.
         contexts.guardIngress(
             consensusModule, hasChain ? status::logPosition : () -> Long.MAX_VALUE, status.suspectSessions(), throttle);
         container = contexts.launchContainer(service);

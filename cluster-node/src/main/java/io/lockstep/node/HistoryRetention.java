@@ -20,7 +20,10 @@ record HistoryRetention(
     Duration retention, long unarchivedPosition, LongSupplier unneededPosition, Supplier<Optional<Instant>> clock)
     implements HistoryFetcher.Retention
 {
-    /** A restored backup may have the only copy of its events. They must pass through a node to reach the archive. */
+    /**
+     * With an event archive, the events from before a restore never count as expired. The restored backup may be their
+     * only copy, and a node must fetch them before they can reach the archive.
+     */
     static HistoryRetention of(
         final NodeConfiguration node, final LongSupplier unneededPosition, final Supplier<Optional<Instant>> clock)
     {

@@ -96,7 +96,10 @@ record HistorySplit(StoredRecording events, long position, boolean isArchived)
             Long.parseLong(name[1]) < position;
     }
 
-    /** Has the verified copy's recording begin with its first file, and marks the rest as missing. */
+    /**
+     * Moves the start of the verified copy's event recording to its first copied segment, and marks the earlier events
+     * as missing.
+     */
     void applyTo(final Path copy, final Consumer<String> progress)
     {
         if (null == events)

@@ -29,7 +29,10 @@ final class HostLossDetector extends StoppableLoop
     private final Consumer<Leader> onLoss;
     /** The leader whose status port was last checked while it sent heartbeats. */
     private Leader checked;
-    /** Its status port, or null if that did not answer. Behind a firewall every pause would look like a loss. */
+    /**
+     * The checked leader's status port, or null if it did not answer. Such a port is not probed, because behind a
+     * firewall every pause would look like a lost host.
+     */
     private InetSocketAddress address;
     private long probedHeartbeatNs;
 
@@ -96,7 +99,10 @@ final class HostLossDetector extends StoppableLoop
         }
     }
 
-    /** Probes once for each silence: more would fill a paused leader's backlog, and then go unanswered. */
+    /**
+     * Probes only once for each silence. More probes would fill a paused leader's TCP accept backlog, and then go
+     * unanswered.
+     */
     private void onSilence(final Leader leader)
     {
         if (isChecked(leader) && null != address && probedHeartbeatNs != leader.lastHeartbeatNs())

@@ -22,12 +22,21 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
     static final long TARGET_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(15);
     static final int MIN_WINDOW_BYTES = 16 * 1024;
     static final int MIN_QUANTUM_BYTES = 2 * 1024;
-    /** Keep-alives wait behind a sender's commands, so its session would time out beside a stalled service. */
+    /**
+     * The longest time for which a sender is held back. Its keep-alives queue behind its commands, so its session would
+     * otherwise time out while the service is stalled.
+     */
     static final long MAX_HOLD_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A window is the mean of the last one and of the last round's estimate, so this at most doubles it. */
+    /**
+     * Scales a round's bytes if the service had spare capacity. The new window is the mean of that estimate and the old
+     * window, so it at most doubles.
+     */
     private static final int GROWTH = 3;
-    /** Small, quick rounds leave this much for the next burst. More would let a flood of costly commands in at once. */
+    /**
+     * Small, quick rounds do not shrink the window below this size, so it is ready for the next burst. A larger value
+     * would let a flood of costly commands in at once.
+     */
     private static final long KEPT_WINDOW_BYTES = 128 * 1024;
     private static final long NO_ROUND = -1;
     private static final long UNCOMMITTED = -1;
@@ -124,7 +133,8 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
             renewQuanta(nowNs);
         }
 
-        // Without a round, the window is checked again as soon as a backlog could matter.
+        // Outside a round, grant only the minimum window, so that the backlog is checked again as soon as it could
+        // matter.
         creditBytes = (NO_ROUND == roundEndPosition ? MIN_WINDOW_BYTES : windowBytes) - backlogBytes;
     }
 
@@ -166,7 +176,10 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
         }
     }
 
-    /** A smaller window would shorten neither the commit nor the service's wait for a core, but lower the rate. */
+    /**
+     * Sizes the window for the target wait. The commit time and the service's stalls do not count as waiting: a smaller
+     * window would not shorten them, and would only lower the throughput.
+     */
     private void resizeWindow(final long durationNs)
     {
         final long fixedNs = commitDurationNs + stallNs;
@@ -176,7 +189,7 @@ final class IngressFlowController implements ClientRequestInterceptor.Admission,
         windowBytes = Math.max(leastBytes, (windowBytes + (long)(scale * roundBytes)) / 2);
     }
 
-    /** The quanta of the senders that used one add up to a quarter of the window. */
+    /** Divides a quarter of the window among the senders that used their quantum in the last round. */
     private void renewQuanta(final long nowNs)
     {
         quantumBytes = Math.max(MIN_QUANTUM_BYTES, windowBytes / (4L * Math.max(1, surplusBytesBySender.size())));

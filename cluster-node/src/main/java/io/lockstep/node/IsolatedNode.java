@@ -130,7 +130,7 @@ final class IsolatedNode implements AutoCloseable
         long logPosition = -1;
         while (!isLeader())
         {
-            // Each part of a long replay gets the whole timeout.
+            // The timeout restarts after each 64 MiB, so that a long replay does not time out.
             final long reached = logPosition;
             await("the log to be replayed", () -> isLeader() || status.logPosition() > reached + (64 << 20));
             logPosition = status.logPosition();

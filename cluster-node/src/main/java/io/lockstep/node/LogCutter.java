@@ -180,7 +180,7 @@ final class LogCutter
 
     private void requireEntry(final long logEnd)
     {
-        // Each kind of entry begins with its term.
+        // Every kind of log entry has its leadership term id as its first field.
         if (null == entry ||
             LogPoint.UNSTATED != point.termId() && point.termId() != entry.getLong(HEADER, ByteOrder.LITTLE_ENDIAN))
         {
@@ -232,7 +232,10 @@ final class LogCutter
         return message;
     }
 
-    /** The block grows by what the group loses. A packed command refers only to earlier ones. */
+    /**
+     * Keeps the first commands of a batch. The message keeps its length: its fixed block grows by the bytes that the
+     * group loses. The kept commands stay valid, because a packed command refers only to earlier ones.
+     */
     private static void keepFirst(final UnsafeBuffer batch, final int count)
     {
         final int group = HEADER + new MessageHeaderDecoder().wrap(batch, 0).blockLength();

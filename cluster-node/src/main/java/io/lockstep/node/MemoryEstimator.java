@@ -52,7 +52,7 @@ record MemoryEstimator(long heapBytes, long recordBytes)
             mostEndedOrders(ExchangeLimits.MAX_ACCOUNTS));
     }
 
-    /** The estimate for the exchange that the defaults of all processes hold. */
+    /** The estimate for the largest exchange that the default settings of all processes are sized for. */
     static MemoryEstimator usual()
     {
         return of(1_000_000, 0, 100_000, 500_000, 1_000_000, 100_000, mostEndedOrders(100_000));
@@ -82,8 +82,9 @@ record MemoryEstimator(long heapBytes, long recordBytes)
     }
 
     /**
-     * A maximum heap is only reserved, so it should cover the limits on any machine. Memory is bought for the exchange
-     * that runs, and few machines hold one at all limits.
+     * Checks the heap against the core's limits, and the machine against a usual exchange only. A maximum heap is only
+     * reserved, so it can cover the limits on any machine. Physical memory is bought for the actual exchange, and few
+     * machines could hold one at all limits.
      *
      * @param machineBytes the memory of the machine or container.
      * @return an empty list if both suffice.

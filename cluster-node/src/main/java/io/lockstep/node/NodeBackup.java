@@ -131,7 +131,10 @@ public final class NodeBackup implements Callable<Integer>
         return result;
     }
 
-    /** The only node with all events may have stopped meanwhile. The others' missing events then look purged. */
+    /**
+     * Fails if the backup lacks events that a node is still fetching. The only node with all events may have stopped
+     * during the backup, and the events that the others lack then look as if they were purged.
+     */
     private static void requireHistory(final StorageContext storage, final Path folder) throws IOException
     {
         final var events = CatalogImage.read(folder.resolve(StorageContext.ARCHIVE_FOLDER)).newestEvents();

@@ -176,7 +176,8 @@ public record NodeConfiguration(
         private static Peers of(final int required, final SettingValues values)
         {
             final long leaderTimeoutMs = values.get(LEADER_TIMEOUT);
-            // Whoever has set a leader timeout expects no earlier election, for instance during a live migration.
+            // The host timeout defaults to an explicit leader timeout. An operator who sets that expects no earlier
+            // election, for instance during a live migration.
             final long hostTimeoutMs = Objects.requireNonNullElse(
                 values.get(HOST_TIMEOUT), values.isSet(LEADER_TIMEOUT) ? leaderTimeoutMs : DEFAULT_HOST_TIMEOUT_MS);
             if (hostTimeoutMs > leaderTimeoutMs)

@@ -203,7 +203,10 @@ final class NodeContexts implements StorageContext
         return (int)Math.max(MIN_REPLAYS, Math.min(MAX_REPLAYS, sharedMemoryBytes / SHARED_BYTES_PER_REPLAY));
     }
 
-    /** The archive of a copy, which no leader asks to truncate. */
+    /**
+     * The archive context for a copy of a node's data. It needs no guard policies, because no leader asks it to
+     * truncate.
+     */
     Archive.Context archive()
     {
         return archive(ArchiveRequestGuard.Policies.NONE);

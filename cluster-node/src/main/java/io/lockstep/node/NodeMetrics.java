@@ -177,7 +177,7 @@ final class NodeMetrics
         this.archive = null == configuration.upkeep().eventArchive() ? null : archive;
         this.nodeId = configuration.nodeId();
         this.dataDir = configuration.dataDir();
-        // A node on loopback counts as a trial, as in the manual's examples. It reports fewer unsafe defaults.
+        // A node on loopback, as in the manual's examples, counts as a trial and reports fewer unsafe defaults.
         this.isTrial = LOOPBACK.matcher(configuration.self().host()).matches();
         this.hasExampleTraders = !isTrial && Principals.read(configuration.principalsFile()).hasExampleTraders();
         this.createsCluster = !isTrial && configuration.peers().createsCluster();

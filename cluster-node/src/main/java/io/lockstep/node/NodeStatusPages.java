@@ -197,7 +197,8 @@ final class NodeStatusPages implements AutoCloseable
 
     private String statusJson(final long raftTermId)
     {
-        // These precede the role, so a leader that is deposed meanwhile does not show a later position as its own.
+        // Read the positions before the role, so that a leader that is deposed meanwhile does not report a later
+        // position as its own.
         final long tickAgeMs = tickAgeMs();
         final long logPosition = status.logPosition();
         final long commitPosition = isClosed ? logPosition : counters.commitPosition();

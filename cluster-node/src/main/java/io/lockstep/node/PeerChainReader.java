@@ -53,7 +53,8 @@ final class PeerChainReader
         }
         catch (final FileNotFoundException ex)
         {
-            // A node that waits to start has no status either.
+            // The page is missing on an earlier release, but also on a node that waits to start. Only the former serves
+            // a status.
             final NodeStatus peer = PeerHttpClient.status(member);
             final boolean isOlder = peer.hasAnswered() && !peer.servesCheckpoints();
             return new Checkpoints(isOlder ? Contact.INCOMPARABLE : Contact.ANSWERED, Map.of());

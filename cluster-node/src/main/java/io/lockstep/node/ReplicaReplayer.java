@@ -57,10 +57,11 @@ public final class ReplicaReplayer implements Runnable
         }
         catch (final FatalEntryException ex)
         {
-            // The cluster got no further either.
+            // The original cluster stopped at this entry too, so no later events exist.
             progress.accept(ex.getMessage());
         }
-        // The new term has expired orders and ended sessions, which the lost history did not.
+        // Delete the events of the replay's own new term. It has expired orders and closed sessions, which never
+        // happened in the lost history.
         try (IsolatedNode stopped = new IsolatedNode(work, progress))
         {
             stopped.open((archive) -> LogCutter.cutEvents(work, archive, node.logEnd() + 1));

@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Cancels every order that a timer or the end of a session would close. Those cannot be barred as a command can, so a
- * restore leaves them nothing to do if they stop the node.
+ * Cancels in advance every order that a timer or the end of a session would close. A timer or a session's end that
+ * stops the node cannot be barred as a command can, so a restore leaves it nothing to do.
  */
 final class AheadCanceller
 {

@@ -433,7 +433,7 @@ public final class ExchangeClusteredService implements DeferringService
 
     private AgentTerminationException haltAtEntry(final Throwable cause, final String entry, final int index)
     {
-        // A shutdown or a lost recording is no fault of the entry.
+        // Do not blame the entry for a shutdown or a lost recording.
         return halt(cause instanceof AgentTerminationException || cause instanceof AeronException ? cause :
             new FatalEntryException(new LogPoint(cluster.logPosition(), events.leadershipTermId(), index),
             "entry: " + entry + "\ncluster time: " + cluster.time() + "\nrole: " + cluster.role() +

@@ -60,7 +60,7 @@ public final class ScratchExchange
     private final CommandScript script = new CommandScript();
     private final List<CommandScript.Step> round = script.round();
     private final BatchWriter batch = new BatchWriter(CommandBatchEncoder.TEMPLATE_ID);
-    /** Fills a batch, and has no effect and no reply. */
+    /** A no-op command with no reply, used to fill a batch. */
     private final UnsafeBuffer emptyAck =
         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + SettlementAckEncoder.BLOCK_LENGTH]);
     private final IngressAdapter ingress;
@@ -121,7 +121,7 @@ public final class ScratchExchange
         long rounds = 0;
         do
         {
-            // The forms take turns, so that the first command of none deoptimises the path.
+            // Alternate between the wire forms, so that no form's first real command deoptimises the compiled code.
             exchange.wire = Wire.values()[(int)(rounds % Wire.values().length)];
             exchange.advanceTo(exchange.round.get(exchange.round.size() - 1).name());
             exchange.apply();

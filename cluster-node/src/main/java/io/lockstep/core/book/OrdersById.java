@@ -31,7 +31,8 @@ public final class OrdersById
     private int bucket(final long orderId)
     {
         final int bucket = (int)orderId & mask;
-        // A bucket that does not exist yet loses its top bit. A branch would often be mispredicted.
+        // If the bucket does not exist yet, clear the top bit of its index. This is branch-free, because a branch would
+        // often be mispredicted.
         return bucket & (mask >> 1 | bucket - bucketCount >> Integer.SIZE - 1);
     }
 

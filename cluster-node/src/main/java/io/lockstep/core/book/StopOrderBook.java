@@ -178,7 +178,7 @@ public final class StopOrderBook implements PriceListener
     {
         if (!due.isEmpty() || !reached.isEmpty())
         {
-            // This always counts as reached, which makes the engine work off the queues.
+            // A bound of -1 always counts as reached, so the engine goes on to drain the queues.
             instrument.nearestStops(-1, Long.MAX_VALUE);
             return;
         }

@@ -71,7 +71,10 @@ final class TrailingStops
         return distance > Long.MAX_VALUE - bestPrice ? Long.MAX_VALUE : bestPrice + distance;
     }
 
-    /** Released logs cap a trigger at 2^63 - 1 ticks. That is a price only if the tick is 1. */
+    /**
+     * Whether a price triggers a trailing stop. Earlier releases capped a buy's trigger at 2^63 - 1 ticks, and their
+     * logs must replay unchanged. A price can reach that cap only if the tick size is 1.
+     */
     static boolean isReached(
         final boolean isSell, final long bestPrice, final int distanceBps, final long price, final long tickSize)
     {
@@ -127,7 +130,10 @@ final class TrailingStops
         }
     }
 
-    /** Whether any price triggers a buy. A {@link #nearestPrice} of 2^63 - 1 may stand for a higher one. */
+    /**
+     * Whether any possible price triggers a buy stop. {@link #nearestPrice} is capped at 2^63 - 1, so at that value the
+     * stops themselves must be checked.
+     */
     boolean isWithinReach(final long tickSize)
     {
         boolean isWithinReach = NO_ORDER != oldest && nearestPrice < Long.MAX_VALUE;
@@ -283,7 +289,10 @@ final class TrailingStops
         }
     }
 
-    /** An order that has started after an operator's price has no best price yet, although older orders have one. */
+    /**
+     * Whether the order with this number has a best price. An order that started after an operator set the price has
+     * none until the next trade, although older orders do.
+     */
     private boolean hasBest(final long number)
     {
         return bests.size() > 0 && bests.key(bests.size() - 1) >= number;

@@ -67,7 +67,10 @@ public final class PlaceOrder
         return null != options && options.has(OrderField.CHAIN_ORDER_ID);
     }
 
-    /** The fills of a chain that count towards the minimum size of its rest: only those that the core has recorded. */
+    /**
+     * Returns the chain's filled quantity that counts towards the minimum size of its rest. It counts only if the core
+     * has recorded the fills.
+     */
     public long creditedQuantity()
     {
         return null != options && options.has(OrderField.CHAIN_FILLED_AMOUNT) ?

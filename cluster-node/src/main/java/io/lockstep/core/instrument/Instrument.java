@@ -42,7 +42,7 @@ public final class Instrument
     private int takerFeePpm;
     /** The last trade price. It is 0 before the first trade, and while an operator's price replaces it. */
     private long tradePrice;
-    /** These two apply only while {@link #tradePrice} is 0, so a trade need not reset them. */
+    /** This field and the next apply only while {@link #tradePrice} is 0, so a trade need not reset them. */
     private long operatorPrice = NULL_VALUE;
     private long replacedTradePrice = NULL_VALUE;
     private long lowestBandTicks;
@@ -102,7 +102,9 @@ public final class Instrument
         return stepsIndex;
     }
 
-    /** Returns a lasting number for these steps. It may differ between nodes, so it must reach no output. */
+    /**
+     * Returns a stable index for these steps. The index may differ between nodes, so it must not appear in any output.
+     */
     public int indexOf(final Steps steps)
     {
         for (int index = 0; index < knownSteps.length; index++)
@@ -293,7 +295,10 @@ public final class Instrument
         return NULL_VALUE == lastPrice() ? definition.referencePrice() : lastPrice();
     }
 
-    /** Whether a number of ticks tells all about the last price, as it always does below feature level 8. */
+    /**
+     * Whether the last price is a trade price on the current tick, so that a number of ticks describes it fully. That
+     * is always so below feature level 8.
+     */
     public boolean isLastPriceInTicks()
     {
         return NULL_VALUE == operatorPrice() && 0 == tradePrice % tickSize;

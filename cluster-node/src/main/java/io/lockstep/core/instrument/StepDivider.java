@@ -11,7 +11,7 @@ final class StepDivider
 {
     private final long step;
     private final int trailingZeros;
-    /** Of the step's odd part. */
+    /** The inverse, modulo 2^64, of the step with its trailing zero bits shifted out. */
     private final long inverse;
     private final long maxQuotient;
 
@@ -39,7 +39,8 @@ final class StepDivider
     /** Returns {@code value / step}, for any value. */
     long divide(final long value)
     {
-        // The rotation moves a remainder of the step's even part to the top, where it fails the test.
+        // If the value has fewer trailing zeros than the step, the rotation moves set bits to the top. The range check
+        // below then fails, and a real division follows.
         final long quotient = Long.rotateRight(value * inverse, trailingZeros);
         return quotient >= 0 && quotient <= maxQuotient ? quotient : value / step;
     }

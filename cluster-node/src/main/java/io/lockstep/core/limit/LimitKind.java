@@ -2,7 +2,10 @@ package io.lockstep.core.limit;
 
 import io.lockstep.core.types.ExchangeLimits;
 
-/** The exchange-wide limits that an operator sets. A row here is all that the snapshot and the state hash need. */
+/**
+ * The exchange-wide limits that an operator sets. A new constant here is included in the snapshot and the state hash
+ * without further code.
+ */
 public enum LimitKind
 {
     /** In seconds. */
@@ -56,7 +59,7 @@ public enum LimitKind
         return level >= featureLevel;
     }
 
-    /** A limit that is off by default can be lifted again. */
+    /** Whether a value is in range. NONE, which lifts the limit, is valid only for a limit that is off by default. */
     public boolean isValid(final long value)
     {
         return value >= min && value <= max || NONE == value && NONE == defaultValue;

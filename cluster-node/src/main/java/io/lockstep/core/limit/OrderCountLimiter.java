@@ -110,7 +110,7 @@ public final class OrderCountLimiter
             return RejectCode.TOO_MANY_ORDERS_ON_EXCHANGE;
         }
 
-        // No count is above the number of open orders.
+        // Try the number of open orders as an upper bound of each count first, to avoid counting.
         inAll.algoOrders = openCount;
         inAll.icebergs = openCount;
         inAll.lists = openCount;

@@ -146,7 +146,8 @@ public final class OrderRegistry
      */
     public boolean hasTradedId(final Account account, final RequestId clientOrderId, final boolean mayReuseId)
     {
-        // A snapshot lacks the greatest id of an account, which is derived again from the retained orders only.
+        // The greatest-id shortcut is unsafe while keys from a snapshot remain. A restore derives an account's greatest
+        // id from its retained orders only, so an evicted id may be greater.
         if (0 == tradedIds.size() || (!tradedIds.hasRestoredKeys() && account.isGreatestId(clientOrderId)))
         {
             return false;

@@ -53,7 +53,8 @@ public final class OrderState
         closeReason = order.closeReason();
         chainRole = order.chainRole();
         placeInList = order.placeInList();
-        // A snapshot has the display quantity only with a role, and a copy must not differ after a restart.
+        // A snapshot stores the display quantity only for an order with a chain role. Leave it out otherwise, so that
+        // the copy is the same after a restart.
         displayLots = ChainRole.UNKNOWN == chainRole ? Quantities.NULL_VALUE : order.displayLots();
         priceTicks = order.priceTicks();
         quantityLots = order.quantityLots();

@@ -19,7 +19,9 @@ public final class TradedIdLog
     private static final long NS_PER_S = 1_000_000_000L;
     private static final int RETENTION_S = (int)(ExchangeLimits.TRADED_ID_MEMORY_NS / NS_PER_S);
     private static final int SECOND_MASK = ceilingPowerOfTwo(RETENTION_S + 1) - 1;
-    /** Several times what any machine can trade. */
+    /**
+     * Several times what any machine can trade in a second. More keys in one second mean that cluster time stood still.
+     */
     private static final int MAX_KEYS_PER_REAL_SECOND = 8_000_000;
     /** The owner has cancelled the rest of the order, so a command may ask to use its id again. */
     private static final long REUSABLE = 1;
@@ -27,7 +29,10 @@ public final class TradedIdLog
     private static final int PAGE_SHIFT = 12;
     private static final int PAGE_KEYS = 1 << PAGE_SHIFT;
     private static final int PAGE_LENGTH = PAGE_KEYS * (Long.BYTES + Integer.BYTES);
-    /** Open orders still close at the capacity, and each close evicts at most two orders. */
+    /**
+     * Includes room beyond the capacity: open orders can still close when the log is full, and each close evicts at
+     * most two orders.
+     */
     private static final int MAX_PAGES =
         ceilingPowerOfTwo((ExchangeLimits.MAX_TRADED_IDS + 2 * ExchangeLimits.MAX_OPEN_ORDERS) / PAGE_KEYS + 3);
     private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 8);
@@ -36,7 +41,10 @@ public final class TradedIdLog
 
     /** Each page has its keys, then their links. */
     private final OffHeapMemory pages = new OffHeapMemory(PAGE_LENGTH);
-    /** It is never cleared. A stray position is outside the queue, or leads to keys that do not match. */
+    /**
+     * The buckets are never cleared. A stale position is harmless: it is outside the queue, or leads to keys that do
+     * not match.
+     */
     private final OffHeapMemory buckets = new OffHeapMemory((long)BUCKETS * Integer.BYTES);
     private final int[] pageTable = new int[MAX_PAGES];
     private final int[] freePages = new int[MAX_PAGES];
@@ -79,7 +87,10 @@ public final class TradedIdLog
         return size() >= ExchangeLimits.MAX_TRADED_IDS;
     }
 
-    /** Whether a key came from a snapshot. What the accounts derive from their retained orders does not cover it. */
+    /**
+     * Whether any key came from a snapshot. The accounts' greatest ids do not cover such keys, because a restore
+     * derives those ids from the retained orders only.
+     */
     boolean hasRestoredKeys()
     {
         return restoredCount > 0;
@@ -123,7 +134,10 @@ public final class TradedIdLog
         return false;
     }
 
-    /** Removes the oldest keys until one more fits. After a standstill, their seconds understate their age. */
+    /**
+     * Removes the oldest keys until one more fits. After cluster time has stood still, the keys are older than their
+     * recorded seconds say.
+     */
     private void makeRoom()
     {
         listLatest();
@@ -195,7 +209,8 @@ public final class TradedIdLog
             final int position = tail - unlistedCount + i;
             final long bucketOffset = (long)unlistedBuckets[i] * Integer.BYTES;
             final int latest = buckets.getInt(bucketOffset);
-            // A maker may reuse one id for every order. The new key outlives an equal one, so it takes its place.
+            // A maker may reuse one id for every order. To keep the chain short, the new key replaces an equal key at
+            // the head of the chain, which would expire earlier anyway.
             final boolean isRepeated = Integer.compareUnsigned(latest - head, position - head) < 0 &&
                 pages.getLong(keyOffset(latest)) == pages.getLong(keyOffset(position));
             pages.putInt(linkOffset(position), isRepeated ? pages.getInt(linkOffset(latest)) : latest);

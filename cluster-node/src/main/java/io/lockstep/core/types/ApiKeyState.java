@@ -11,7 +11,9 @@ public final class ApiKeyState
 
     /** How the audit trail shows the key. Empty if the key was revoked before it was known. */
     public final Name name = new Name();
-    /** The requester of the key's creation or last rotation by another. Empty if that was not attributed. */
+    /**
+     * Who created the key or last rotated it, not counting the key itself. Empty if that command named no requester.
+     */
     public final Name issuedBy = new Name();
     /** The sealed bytes in little-endian words. The first {@link #sealedWords()} are valid, padded with zeros. */
     public final long[] sealed = new long[MAX_SEALED_LENGTH / Long.BYTES];
@@ -26,7 +28,7 @@ public final class ApiKeyState
     public long listenOpenedTimeNs;
     /** 0 if the listen key is closed. */
     public long listenExpireTimeNs;
-    /** Bits that the gateways interpret, and the service that of SBE. */
+    /** Permission bits. The gateways interpret them, and the service reads the bit for SBE access. */
     public int permissions;
     /** In bytes; 0 for a revoked key. */
     public int sealedLength;

@@ -60,7 +60,10 @@ public enum CloseReason
         return MAKER_PROTECTION == this ? MASS_CANCEL : reported();
     }
 
-    /** Returns the reason for a report. Only an account that has asked for maker protection meets that reason. */
+    /**
+     * Returns the reason to put in an execution report. MAKER_PROTECTION is kept, because only an account that has
+     * asked for maker protection can receive it.
+     */
     public CloseReason reported()
     {
         if (FILL_LIMIT == this)

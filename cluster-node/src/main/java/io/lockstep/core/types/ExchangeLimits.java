@@ -60,13 +60,16 @@ public final class ExchangeLimits
      * evicted.
      */
     public static final long MAX_REQUEST_AGE_NS = TRANSFER_MEMORY_NS - MAX_REQUEST_TIME_AHEAD_NS;
-    /** A larger advance of cluster time between two commands is a leap. A smaller one leaves a day for requests. */
+    /**
+     * A larger advance of cluster time between two commands is a leap. After a smaller one, requests with the true time
+     * still have a day left before they count as stale.
+     */
     public static final long LEAP_NS = 6L * 24 * 60 * 60 * 1_000_000_000L;
     /** Highest id. JSON clients read numbers as doubles, which are exact below 2^53. */
     public static final long MAX_ID = (1L << 53) - 1;
     /** Highest floor for order ids and trade ids. It leaves half of the ids. */
     public static final long MAX_ID_FLOOR = 1L << 52;
-    /** Maximum number of open approvals. One more evicts the oldest that is not of a key. */
+    /** Maximum number of open approvals. One more evicts the oldest, except for the approvals of API keys. */
     public static final int MAX_APPROVALS = 4_096;
     /** Maximum number of staff keys that wait for approval. */
     public static final int MAX_UNAPPROVED_KEYS = 1_024;

@@ -84,7 +84,10 @@ public final class NodeEventSource implements AutoCloseable
         return holders.stream().map((holder) -> holder.recording.startPosition()).toList();
     }
 
-    /** Whether the nodes' next event continues the hash chain of a segment. That proves all events before it. */
+    /**
+     * Whether the nodes' next event continues the hash chain of a segment. If so, the segment and all earlier events
+     * belong to the nodes' history.
+     */
     boolean continues(final EventSegment segment) throws IOException
     {
         final long end = segment.end() + EventStream.MTU_LENGTH;

@@ -118,7 +118,7 @@ public final class S3Store implements BackupStore
     @Override
     public void reuse(final EventSegment segment, final Path file)
     {
-        // The manifest's line is enough.
+        // Nothing to upload: the backup's manifest refers to the shared segment.
     }
 
     @Override

@@ -144,14 +144,18 @@ public final class SegmentCollector
         }
     }
 
-    /** Each stored segment names its predecessor's hash, so one question to the nodes proves a whole run of them. */
+    /**
+     * Finds the stored segments that belong to the nodes' history. Each names its predecessor's hash, so one request to
+     * the nodes verifies a whole run of them.
+     */
     private void proveShared() throws IOException
     {
         proved.clear();
         final List<EventSegment> candidates = null == store ? List.of() : store.segments().stream()
             .filter(this::fits).sorted(Comparator.comparingLong(EventSegment::from).reversed()).toList();
         final Map<List<Long>, EventSegment> byEnd = new HashMap<>();
-        // Of two copies of a segment, the one that knows its predecessor is of more use.
+        // Of two copies of a segment, prefer the one that knows its predecessor's hash, because the run can continue
+        // from it.
         candidates.forEach((it) -> byEnd.merge(List.of(it.end(), it.lastHash()), it,
             (one, other) -> EventChainScanner.UNKNOWN_HASH == one.previousHash() ? other : one));
         for (final EventSegment candidate : candidates)
@@ -211,7 +215,8 @@ public final class SegmentCollector
     private boolean isIntact(final EventSegment segment) throws IOException
     {
         final Path file = fileOf(segment.from());
-        // The first event may follow an accepted loss. The last hash proves all others.
+        // Start without a previous hash, because the first event may follow an accepted loss. The last hash verifies
+        // the whole chain.
         final EventChainScanner scanner = new EventChainScanner(EventChainScanner.UNKNOWN_HASH);
         room.require(store.isLocal() ? 0 : 2L * segmentLength());
         try

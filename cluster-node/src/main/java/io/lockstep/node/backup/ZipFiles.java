@@ -47,7 +47,7 @@ final class ZipFiles
         try (ZipOutputStream out =
             new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip), BLOCK_BYTES)))
         {
-            // The node runs on the same machine.
+            // Use the fastest compression, to leave the processor to the node on the same machine.
             out.setLevel(Deflater.BEST_SPEED);
             for (final Map.Entry<String, Path> entry : entries.entrySet())
             {

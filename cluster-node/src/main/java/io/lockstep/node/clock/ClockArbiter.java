@@ -20,9 +20,12 @@ final class ClockArbiter
     static final long STEP_NS = TimeUnit.SECONDS.toNanos(1);
     /** A settled cluster clock does not follow a larger forward step, even of a majority. A time server may err. */
     static final long MAX_LEAP_NS = TimeUnit.DAYS.toNanos(6);
-    /** Until then, a leap is taken for the first synchronisation of the system clocks. */
+    /** Until the node has run for this long, a leap is taken for the first synchronisation of the system clocks. */
     static final long SETTLING_NS = TimeUnit.HOURS.toNanos(1);
-    /** A settled clock debounces a forward step for its length divided by this. A wrong one stalls all timers. */
+    /**
+     * A settled clock follows a forward step only after the step's length divided by this. A wrong forward step would
+     * stall all timers.
+     */
     private static final int HOLD_DIVISOR = 60;
     private static final long NONE = Long.MIN_VALUE;
     /** A node prefers its own clock to a median this close, because it reads that one without network jitter. */
@@ -75,7 +78,8 @@ final class ClockArbiter
             targetNs = Math.abs(ownNs - medianNs) <= JITTER_NS ? ownNs : medianNs;
             return agree(ownNs, medianNs) ? ClockVerdict.AGREED : ClockVerdict.OUTVOTED;
         }
-        // Another leader has stepped, or the monotonic clock has stood still.
+        // A cluster clock behind the log no longer counts as agreed: another leader has stepped its clock, or the
+        // monotonic clock has stood still.
         hasAgreed = hasAgreed && !isBehind(clockNs, logNs);
         targetNs = hasAgreed ? clockNs : safest(readingsNs, count, clockNs, logNs);
         if (Math.abs(ownNs - targetNs) <= JITTER_NS)
@@ -108,7 +112,10 @@ final class ClockArbiter
         return leapNs <= MAX_LEAP_NS && uptimeNs - heldSinceNs >= Math.max(minHoldNs, leapNs / HOLD_DIVISOR);
     }
 
-    /** If all are behind the log, the latest is the best, and cannot move cluster time. */
+    /**
+     * Picks the earliest clock that is not behind the log. If all are behind, it picks the latest, which cannot move
+     * cluster time.
+     */
     private static long safest(final long[] sortedNs, final int count, final long clockNs, final long logNs)
     {
         int index = 0;

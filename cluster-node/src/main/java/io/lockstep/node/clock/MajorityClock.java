@@ -65,7 +65,8 @@ public final class MajorityClock implements ClusterClock
     /** Makes this the context's cluster clock, and returns the context. */
     public ConsensusModule.Context configure(final ConsensusModule.Context moduleContext)
     {
-        // Unlike the idle strategy, this consumer is never called inside a duty cycle, which holds a copy of the time.
+        // Hook in through the time consumer. Unlike the idle strategy, it is never called inside a duty cycle, during
+        // which Aeron holds a copy of the time.
         return moduleContext.clusterClock(this).clusterTimeConsumerSupplier((concluded) -> this::afterDutyCycle);
     }
 
@@ -170,7 +171,8 @@ public final class MajorityClock implements ClusterClock
             clock.step(differenceNs);
             steppedNs += differenceNs;
         }
-        // A clock that is held must not drift by the time between the readings.
+        // If the arbiter holds the clock where it is, set no new target. The clock would otherwise drift by the time
+        // between the two readings.
         if (0 != differenceNs)
         {
             targetOffsetNs = arbiter.targetNs();
@@ -179,8 +181,9 @@ public final class MajorityClock implements ClusterClock
     }
 
     /**
-     * Without a majority against it, a doubtful node only lets the others go first. It may be the only one whose log is
-     * complete, and its cluster clock does not follow a suspect system clock.
+     * Whether this node may stand for election. A node whose clock is in doubt but not outvoted only waits for the
+     * others to go first. It may be the only one whose log is complete, and its cluster clock does not follow a suspect
+     * system clock.
      */
     private boolean mayStand()
     {
@@ -191,7 +194,8 @@ public final class MajorityClock implements ClusterClock
         }
         if (ClockVerdict.UNCHECKED != verdict && null == context.recordingLog().findLastTerm())
         {
-            // Without a log, nothing tells which clock is too slow, and no service waits.
+            // Without a log, no timestamp shows which clock is too slow. Waiting costs nothing, because no exchange is
+            // running yet.
             return false;
         }
         if (!isStandingBack)

@@ -64,7 +64,10 @@ final class PeerClockTable
         }
     }
 
-    /** This is all that a node of an older release tells, and only once, so the reading does not expire. */
+    /**
+     * Notes a leader's time. A node of an older release reports no other time, and this one only once, so the reading
+     * does not expire.
+     */
     void onLeaderTime(final int memberId, final long timeNs, final long nowNs)
     {
         if (Source.RESPONSE != sources[memberId])

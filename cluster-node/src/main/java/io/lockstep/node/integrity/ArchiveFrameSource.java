@@ -17,7 +17,7 @@ public final class ArchiveFrameSource implements FrameSource
 {
     private final EventArchive archive;
     private final StoredRecording events;
-    /** Its current event is the first that no answer has had. */
+    /** The open archive file, positioned at the first event that has not been returned yet. */
     private EventFile file;
     private long nextPosition = -1;
     private String failure = "";
@@ -86,7 +86,10 @@ public final class ArchiveFrameSource implements FrameSource
         return reached == position;
     }
 
-    /** A file ends with the first event of the next term, and padding precedes that. */
+    /**
+     * Builds the next frames, up to the end of the term. An archive file ends with the first event of the next term, so
+     * the gap before that event becomes padding.
+     */
     private byte[] nextFrames(final long to)
     {
         final long endOfTerm = (nextPosition | EventStream.TERM_LENGTH - 1) + 1;

@@ -110,7 +110,10 @@ public final class EventChainScanner
         paddingLength = 0;
     }
 
-    /** The padding that only fills a term is shorter than the next frame. */
+    /**
+     * Whether the padding before this frame replaces lost events. Padding that only fills a term is shorter than the
+     * next frame.
+     */
     private boolean isLongPadding(final DirectBuffer buffer, final int frame)
     {
         return paddingLength >= RecordedFrames.alignedLength(buffer, frame);

@@ -160,14 +160,15 @@ final class FrameRepairer
         final boolean isFollowed)
     {
         final Answer answer = ask(source, recording, from, to);
-        // An extra source that lacks the range says nothing about the nodes.
+        // Only the nodes count here: an extra source that lacks the range says nothing about their copies.
         isEverywhere &= Outcome.DAMAGED == answer.outcome() || !sources.contains(source);
         if (Outcome.FOUND != answer.outcome() || isFollowed && from + answer.frames().length > to)
         {
             return null;
         }
 
-        // A cluster that was created anew reuses terms and positions, but no entry, because each has its time.
+        // Compare the last intact frame too, to detect another history. A recreated cluster reuses terms and positions,
+        // but its entries differ in their timestamps.
         final Answer previous =
             Aeron.NULL_VALUE == lastIntact ? null : ask(source, recording, lastIntact, lastIntact + 1);
         final boolean isOtherHistory = null != previous && Outcome.FOUND == previous.outcome() &&
@@ -176,7 +177,10 @@ final class FrameRepairer
             null : answer.frames();
     }
 
-    /** A folder that an operator links may be of any history. An event's chain hash vouches for all earlier events. */
+    /**
+     * Whether a source differs at the first event after the damage. A folder that an operator links may be of any
+     * history, and an equal chain hash in that event proves that all earlier events are equal.
+     */
     private boolean contradictsNextEvent(final FrameSource source, final StoredRecording recording, final long position)
     {
         final MutableLong checksum = new MutableLong(Long.MIN_VALUE);

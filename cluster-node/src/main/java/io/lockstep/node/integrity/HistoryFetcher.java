@@ -174,7 +174,9 @@ public final class HistoryFetcher extends StoppableLoop
         }
     }
 
-    /** The folder that was restored has the events up to the restore, if this host can read it. */
+    /**
+     * The sources include the backup that was restored, if this host can read it. It has the events up to the restore.
+     */
     private List<FrameSource> sources()
     {
         final List<FrameSource> sources = new ArrayList<>(FrameRepairer.withExtra(storage.dataDir(), peers));

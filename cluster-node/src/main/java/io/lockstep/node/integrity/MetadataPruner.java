@@ -24,8 +24,9 @@ public final class MetadataPruner
     /** A smaller gain is not worth the fsyncs. */
     private static final int MIN_GAIN_BYTES = 16 * 1024;
     /**
-     * A leader tells a returning peer where its last term ended, so that it truncates its uncommitted entries. Those
-     * are far fewer bytes than this. So a peer whose term is pruned needs purged log too, and rebuilds itself.
+     * Terms that ended within this distance before the log's start are kept. A leader tells a returning peer where the
+     * peer's last term ended, so that the peer truncates its uncommitted entries, which are far fewer bytes than this.
+     * A peer whose term is pruned therefore also needs purged log, and rebuilds itself anyway.
      */
     private static final long TERM_MARGIN_BYTES = 1L << 30;
 
@@ -68,7 +69,8 @@ public final class MetadataPruner
             return;
         }
 
-        // The copy goes first, because it would take the change for damage. A standby has none.
+        // Delete the metadata copy first, because a check against it would take the change for damage. A standby has no
+        // copy.
         final boolean hadCopy = Files.deleteIfExists(dataDir.resolve(MetadataFiles.COPY));
         DurableFiles.sync(dataDir);
         DurableFiles.write(MetadataFiles.recordingLogFile(dataDir), recordingLog.bytes());

@@ -18,9 +18,12 @@ import java.util.function.Function;
  */
 final class MetadataRepairer
 {
-    /** After a power loss, the watermark may lack the votes of the last second. */
+    /** A safety margin in terms: after a power loss, the watermark may lack the votes of the last second. */
     private static final int UNRECORDED_VOTES = 8;
-    /** Aeron lists every skipped term in the recording log, so a flipped high bit would fill the disk. */
+    /**
+     * A vote further ahead than this counts as damage. Aeron lists every skipped term in the recording log, so a
+     * flipped high bit in the term id would fill the disk.
+     */
     private static final int MAX_VOTES_WITHOUT_TERM = 1024;
 
     private final Path dataDir;

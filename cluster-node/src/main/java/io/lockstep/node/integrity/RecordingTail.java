@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 
-/** Tells the torn end of a recording from damage, and cuts it off. The archive must be stopped. */
+/** Distinguishes the torn end of a recording from damage, and truncates it. The archive must be stopped. */
 final class RecordingTail
 {
     /** The archive writes the log in blocks of at most this length, and fsyncs each before it writes the next. */

@@ -26,7 +26,8 @@ public record ReplayGuard(Path dataDir, Watermark watermark, Consumer<String> on
         }
         catch (final DamagedFileException ex)
         {
-            // The StorageMonitor stops the node, and the replay verifies each frame.
+            // Allowing the replay is safe: the StorageMonitor stops the node for damaged metadata, and the replay
+            // verifies each frame.
             return true;
         }
         if (null == log || position < log.startPosition())

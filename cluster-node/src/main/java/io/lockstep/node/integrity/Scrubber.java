@@ -115,7 +115,8 @@ public final class Scrubber extends StoppableLoop
         }
         catch (final IOException | RuntimeException ex)
         {
-            // The metadata may be in the middle of an update. If it is damaged, the StorageMonitor stops the node.
+            // Only warn, because the metadata may be in the middle of an update. If it is damaged, the StorageMonitor
+            // stops the node.
             LOG.warn("the scrub has failed, and goes on: {}", ex.toString());
             pause(IDLE_NS);
         }
@@ -183,7 +184,8 @@ public final class Scrubber extends StoppableLoop
         {
             repairer.recordings().stream().filter((it) -> cursor.isOfEvents == it.isEvents())
                 .forEach(cursor.recordings::add);
-            // A stored position may be damaged, but the start of a segment is always that of a frame.
+            // Resume at the start of the segment. The stored position may be damaged, but a segment always starts with
+            // a frame.
             cursor.position = cursor.recordings.isEmpty() ? 0 :
                 cursor.recordings.peek().files().beginOfFile(Math.max(cursor.position, start(cursor)));
         }

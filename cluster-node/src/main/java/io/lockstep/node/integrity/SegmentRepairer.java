@@ -120,7 +120,8 @@ public final class SegmentRepairer
         repairSegment(segmentName);
         if (null != firstLost)
         {
-            // The operator's acceptance covers only listed ranges, and each further stop would be an outage.
+            // Find all missing segments before stopping. The operator can accept only listed ranges, so each one found
+            // later would cause another outage.
             for (final String missing : missingSegments())
             {
                 repairSegment(missing);
@@ -208,7 +209,10 @@ public final class SegmentRepairer
         }
     }
 
-    /** No peer has the same snapshot, but the state that a new one is made from is intact. */
+    /**
+     * Replaces a damaged snapshot with a new one, made from the intact state. It cannot be repaired, because no peer
+     * has the same snapshot.
+     */
     private void replace(
         final RecordingLogImage.Snapshot snapshot, final String segmentName, final MetadataFiles metadata)
     {

@@ -29,7 +29,7 @@ final class SnapshotVerifier
     {
         eventPosition = Aeron.NULL_VALUE;
         final boolean isIntact = isIntact(snapshot.consensusModule()) && isIntact(snapshot.service());
-        // A bench's service writes other records, and no events.
+        // A benchmark's service writes no events, so its snapshot has no event position.
         eventPosition = Math.max(0, eventPosition);
         return isIntact;
     }

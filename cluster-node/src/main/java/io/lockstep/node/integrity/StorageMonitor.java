@@ -26,9 +26,12 @@ public final class StorageMonitor extends StoppableLoop
 {
     private static final Logger LOG = LoggerFactory.getLogger(StorageMonitor.class);
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A write through a mapping need not change a file's time, and damage does not. */
+    /**
+     * Files are also checked periodically, because damage does not change a file's modification time, and a write
+     * through a mapping may not.
+     */
     private static final int ROUNDS_PER_FULL_CHECK = 60;
-    /** One read may overlap an update. */
+    /** A single failed check is not damage, because the read may have overlapped an update. */
     private static final int FAILURES_FOR_DAMAGE = 3;
     private static final long CLOSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
 
@@ -110,7 +113,7 @@ public final class StorageMonitor extends StoppableLoop
         }
         catch (final UncheckedIOException ex)
         {
-            // An old copy and an old watermark are safe. A full disk stops the log by itself.
+            // Only warn: an outdated copy and an outdated watermark are safe, and a full disk stops the log by itself.
             LOG.warn("cannot renew {} or {}: {}", Watermark.FILE, MetadataFiles.COPY, ex.getMessage());
         }
     }

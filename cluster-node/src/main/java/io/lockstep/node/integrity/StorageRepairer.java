@@ -212,7 +212,10 @@ public final class StorageRepairer
         }
     }
 
-    /** The log is kept from the older of two snapshots on, so that one can stand in for the newer. */
+    /**
+     * Picks the newest intact snapshot. The log is kept from the older of two snapshots on, so the older can replace a
+     * damaged newer one.
+     */
     private SnapshotVerifier chooseSnapshot(final StoredRecording log) throws DamagedFileException
     {
         for (final RecordingLogImage.Snapshot snapshot : metadata.recordingLog().snapshots())
@@ -247,7 +250,8 @@ public final class StorageRepairer
     {
         if (null != events)
         {
-            // No snapshot is ahead of the fsynced events. A recording that stopped earlier is continued by a new one.
+            // The events up to the snapshot were fsynced before it was taken. That says nothing about a stopped
+            // recording, which may have ended earlier and is then continued by a new one.
             final long synced = Math.max(
                 watermark.eventPosition(), isComplete && !events.isStopped() ? snapshot.eventPosition() : 0);
             eventVerifier = new EventVerifier(events, snapshot.eventPosition(), snapshot.chainHash());
@@ -314,8 +318,8 @@ public final class StorageRepairer
     }
 
     /**
-     * A leader would have the node truncate the entries of a term that it does not list. A backup lacks the terms that
-     * began while it was taken, so there that is no damage.
+     * Adds the committed terms that the recording log lacks. Otherwise a leader would make the node truncate their
+     * entries. In a backup this is not damage, because a backup lacks the terms that began while it was taken.
      */
     private void listCommittedTerms(final StoredRecording log)
     {
@@ -401,7 +405,7 @@ public final class StorageRepairer
     {
         if (newestSnapshotPosition() > snapshotPosition)
         {
-            // The copy goes first, because it would take the change for damage.
+            // Delete the metadata copy first, because a check against it would take the change for damage.
             IoUtil.deleteIfExists(dataDir.resolve(MetadataFiles.COPY).toFile());
             setAside.replace(MetadataFiles.recordingLogFile(dataDir),
                 metadata.recordingLog().withoutSnapshotsAfter(snapshotPosition));

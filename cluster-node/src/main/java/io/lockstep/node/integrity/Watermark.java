@@ -126,7 +126,10 @@ public final class Watermark implements AutoCloseable
         return values[EVENTS];
     }
 
-    /** The log position that a peer is known to have applied. It shows the peer if its whole folder is an old one. */
+    /**
+     * The log position that a peer is known to have applied. From it the peer can detect that its whole folder was
+     * replaced by an older copy.
+     */
     public synchronized long peerPosition(final int nodeId)
     {
         return values[FIRST_PEER + nodeId];

@@ -71,7 +71,10 @@ public final class ChallengeAuthenticator implements Authenticator
         return new ChallengeAuthenticator(principals, null);
     }
 
-    /** @param featureLevel may lag, but must not lead: a node of an earlier release cannot decode a session key. */
+    /**
+     * @param featureLevel may report a lower level than the cluster's, but never a higher one: a node of an earlier
+     *     release cannot decode a session key.
+     */
     public static ChallengeAuthenticator ofCluster(final Principals principals, final LongSupplier featureLevel)
     {
         return new ChallengeAuthenticator(principals, featureLevel);
@@ -127,7 +130,8 @@ public final class ChallengeAuthenticator implements Authenticator
     public void onChallengeResponse(final long sessionId, final byte[] encodedCredentials, final long nowMs)
     {
         final Pending pending = pendingBySessionId.get(sessionId);
-        // The first answer decides, so that a later one cannot replace a session with proof by one without.
+        // Only the first answer counts, so that a later one cannot downgrade a session with proof of sender to one
+        // without.
         if (null != pending && !pending.isAnswered)
         {
             pending.isAnswered = true;

@@ -67,7 +67,10 @@ public final class Principals
     /** A principal and its 32-byte secret. If it requires proof of sender, it gets no cluster session without. */
     record Entry(Principal principal, byte[] secret, boolean requiresProof, String secretId)
     {
-        /** The id is a plain hash, because an HMAC under the secret would answer a challenge. */
+        /**
+         * Derives the secret's id with a plain hash. An HMAC under the secret could be used as the answer to a
+         * challenge.
+         */
         Entry(final Principal principal, final byte[] secret, final boolean requiresProof)
         {
             this(principal, secret, requiresProof,

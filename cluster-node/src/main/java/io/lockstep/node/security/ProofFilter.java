@@ -12,8 +12,8 @@ import io.lockstep.service.status.SuspectSessions.Suspect;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps those messages of {@link SuspectSessions} out of the log that the service would drop for their proof. Confined
- * to the consensus module's thread; allocation-free.
+ * Verifies the proofs of {@link SuspectSessions} before their messages enter the log, and drops those that the service
+ * would drop for a bad proof. Confined to the consensus module's thread; allocation-free.
  */
 public final class ProofFilter implements ControlledFragmentHandler
 {
@@ -45,7 +45,7 @@ public final class ProofFilter implements ControlledFragmentHandler
             return Action.CONTINUE;
         }
         final Action action = ingress.onFragment(buffer, offset, length, frame);
-        // An aborted message is offered again, and is no replay then.
+        // Do not record the counter of an aborted message. It is offered again, and must not look like a replay then.
         if (Action.ABORT != action)
         {
             suspect.onLogged(envelope.counter());

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Tells the operator why a logon failed, which its client must not learn. A client chooses its name, so counting equal
- * lines would not bound the log; the rate does. Not thread-safe.
+ * Logs why a logon failed, for the operator; the client must not learn the reason. The log is rate limited. Merging
+ * equal lines would not bound it, because a client can choose any name. Not thread-safe.
  */
 final class RejectedLogonLog
 {

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /** Tells a promotion whether the old cluster is closed, and when to stop waiting for it. */
 final class HandoverTracker
 {
-    /** A bad link loses single polls of a leader whose log still arrives. */
+    /** How long a leader may go unanswered. On a bad link, single polls fail while the leader's log still arrives. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private long deadlineNs;
@@ -29,7 +29,7 @@ final class HandoverTracker
         {
             closure = leader.isSuperseded() ? leader : null;
         }
-        // A majority that answers is about to elect a leader.
+        // Keep waiting while a majority answers, because it is about to elect a leader.
         isSilent = poll.polledNs() - deadlineNs > 0 && !poll.hasMajority();
     }
 

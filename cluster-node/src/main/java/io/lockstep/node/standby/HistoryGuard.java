@@ -145,7 +145,10 @@ final class HistoryGuard
             end("the cluster has another history than the copy, which ends at log position " + logPosition);
     }
 
-    /** A cluster that has lost committed entries soon writes others at their positions, so the finding is kept. */
+    /**
+     * Records the divergence on disk. The evidence will disappear, because a cluster that has lost committed entries
+     * soon writes others at their positions.
+     */
     private Verdict end(final String evidence) throws IOException
     {
         LOG.error("{}", evidence);

@@ -80,7 +80,8 @@ final class LogAcknowledger implements AutoCloseable
             now = progress)
         {
             final long requestedPosition = session.poll();
-            // An older report may describe a cluster that another one has replaced at the same address.
+            // Trust only a report requested after this session connected. An older one may describe a cluster that
+            // another one has replaced at the same address.
             final boolean isFollowed = null != now.leader() && now.leader().requestedNs() - connectedNs > 0;
             if (isFollowed && isFenceDue)
             {

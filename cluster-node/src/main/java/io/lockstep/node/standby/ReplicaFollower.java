@@ -86,7 +86,8 @@ final class ReplicaFollower implements AutoCloseable
             local = host.storage().connectArchive();
             log = new LogCopier(nodes, host, local);
             events = new EventCopier(host, local,
-                // A copy with all events must not be replaced by one that lacks some.
+                // Defer the older events only for the first copy: a replica with all events must not be replaced by one
+                // that lacks some.
                 configuration.defersHistory() && !new StandbyFolder(configuration.dataDir()).hasReplica());
             purger = new LogPurger(host.storage().clusterDir(), host.storage()::connectArchive);
             history = new HistoryGuard(folder, new LogLossDetector(log.position(), openedNs), (nodeId) ->
@@ -168,7 +169,8 @@ final class ReplicaFollower implements AutoCloseable
             log.requestSnapshot(coveredSnapshotPosition);
             nextQueryNs = nowNs + QUERY_INTERVAL_NS;
         }
-        // The nodes keep the events after their snapshots, so a copy with the latest snapshot needs no more than they.
+        // Purge once the copy has the latest snapshot. The nodes keep the events after their snapshots, so the copy
+        // then needs no events that they have deleted.
         if (null == eventTarget && purgedSnapshotPosition != log.snapshotPosition() &&
             log.snapshotPosition() >= source.snapshotPosition())
         {

@@ -93,13 +93,13 @@ final class ReplicaVerifier implements SegmentRepairer.Owner, AutoCloseable
     @Override
     public void requestSnapshot()
     {
-        // The copy gets each snapshot that the nodes take.
+        // Nothing to do: the copy receives each snapshot that the nodes take.
     }
 
     @Override
     public void invalidateSnapshot(final long snapshotPosition, final boolean isNewest)
     {
-        // An older one is purged with the next snapshot.
+        // Only the newest snapshot matters, because an older one is purged with the next snapshot.
         mustReopen |= isNewest;
     }
 
@@ -112,7 +112,7 @@ final class ReplicaVerifier implements SegmentRepairer.Owner, AutoCloseable
     @Override
     public void onLostEvents(final String description)
     {
-        // A new copy would not have them either. The nodes stop, and name the way out.
+        // Nothing to do: a new copy would lack these events too. The nodes stop, and tell the operator how to recover.
     }
 
     @Override

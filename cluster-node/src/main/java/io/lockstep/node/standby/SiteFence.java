@@ -69,7 +69,7 @@ final class SiteFence implements AutoCloseable
                 if (!open.isEmpty())
                 {
                     pauseNs = RETRY_NS;
-                    // They take turns, because a stale leader cannot commit its closure.
+                    // Try the nodes in rotation, because a stale leader cannot commit the closure.
                     report(closeCluster(open.get(attempts++ % open.size()).nodeId()));
                 }
             }

@@ -48,7 +48,8 @@ record SitePoll(int nodeCount, long polledNs, List<NodeReport> reports)
     /** The latest time, up to the leader's report, at which it is known to have had no successor. */
     OptionalLong quorumNs(final NodeReport leader)
     {
-        // A silent follower's last report stays until its poll times out.
+        // For each report's time, count only the reports that are at least as recent. A silent follower's last report
+        // stays until its poll times out.
         final LongStream confirmedNs = reports.stream().mapToLong(NodeReport::requestedNs)
             .filter((timeNs) -> filter((node) -> node.requestedNs() - timeNs >= 0).confirms(leader));
         final LongStream committedNs = leader.hasTickAge() ? leader.committingSinceNs().stream() : LongStream.empty();

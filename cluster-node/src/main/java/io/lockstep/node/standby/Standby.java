@@ -233,7 +233,8 @@ public final class Standby implements AutoCloseable
         acknowledger.onCopied(leader, follower.logPosition());
         if (null != leader && !leader.canBeFenced() && 0 != leader.featureLevel())
         {
-            // A later raise of the feature level must not set the fence unasked.
+            // The cluster's feature level has no fence. Drop the request, so that a later raise of the level does not
+            // set the fence unexpectedly.
             folder.isFenceDue(false);
         }
         return null != leader && leader.canBeFenced() && folder.isFenceDue();

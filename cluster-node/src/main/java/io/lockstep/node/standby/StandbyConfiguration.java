@@ -114,7 +114,8 @@ public record StandbyConfiguration(
             Objects.toString(values.get(HTTP_HOST), "127.0.0.1"),
             null == values.get(HTTP_PORT) ? port + HTTP_OFFSET : values.getInt(HTTP_PORT),
             UDP.of(values));
-        // Both would otherwise fail only later, and the second not before the day of the promotion.
+        // Validate the member settings and the fence principal now. Both would otherwise fail later, the principal not
+        // before a promotion.
         configuration.asMember(configuration.dataDir);
         if (null == configuration.fenceCredentials())
         {

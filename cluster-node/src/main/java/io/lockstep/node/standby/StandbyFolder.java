@@ -44,7 +44,7 @@ record StandbyFolder(Path dir)
     /** Makes the seed the replica. */
     void adoptSeed()
     {
-        // The profile fast has fsynced nothing of it, and the old replica is deleted below.
+        // Fsync the seed first, because the old replica is deleted below and the profile "fast" has fsynced none of it.
         DurableFiles.syncTree(seed());
         if (hasReplica())
         {

@@ -59,7 +59,7 @@ final class StandbyMetrics
                 .add(LAG_BYTES, status.lagBytes())
                 .add(REPLAY_BYTES, status.logPosition() - Math.max(0, status.snapshotPosition()));
         }
-        // The key only sets the fence for a new copy, so the cluster's state counts.
+        // Report the cluster's actual fence and not the configuration key, which only sets the fence for a new copy.
         UnsafeDefaultsMetric.add(scrape, ChangedDefault.PAYOUT_FENCE,
             StandbyState.FOLLOWING == status.state() && null != leader && !leader.isFenced());
         process.addTo(scrape);

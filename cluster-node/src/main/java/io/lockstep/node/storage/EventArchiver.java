@@ -70,7 +70,8 @@ public final class EventArchiver extends StoppableLoop
             {
                 copy(purger.ranges());
             }
-            // A reader of release 0.7.0 may lack the archive, and would halt if it were evicted.
+            // Evict slow readers only when the archive is compressed: a reader of release 0.7.0 may lack the archive,
+            // and would halt if it were evicted.
             purger.purge(this::confirm, compresses);
             status.onRoundDone();
             if (null != lastFailure)
@@ -82,7 +83,8 @@ public final class EventArchiver extends StoppableLoop
         catch (final IOException | RuntimeException | OutOfMemoryError ex)
         {
             status.onRoundFailed();
-            // The name of a temporary file differs in each round.
+            // Strip the name of the temporary file, which differs in each round, so that a repeated failure is logged
+            // once.
             final String failure = ex.toString().replaceAll("\\.[-0-9a-f]+\\.tmp", "");
             if (!isStopped() && !Objects.equals(lastFailure, failure))
             {
@@ -96,7 +98,7 @@ public final class EventArchiver extends StoppableLoop
     {
         if (ranges.stream().noneMatch(RecordedRange::isActive))
         {
-            // The node is starting, and may yet extend any of them.
+            // The node is still starting, and may yet extend any of these recordings.
             return;
         }
         for (final RecordedRange range : ranges)

@@ -110,7 +110,10 @@ public final class EventPurger
         nextCheckNs = System.nanoTime() + Math.min(LONGEST_PAUSE_NS, retention.toNanos() / CHECKS_PER_RETENTION);
     }
 
-    /** A reader that hangs would keep its events for ever. Aeron can stop only all replays, so the others fail over. */
+    /**
+     * Stops the replays after a while, because a hung reader would block the deletion for ever. Aeron can only stop all
+     * replays of a recording, so the other readers fail over too.
+     */
     private void onBlockedByReplay(final RecordedRange range)
     {
         if (null == blockedSinceNs)
@@ -165,7 +168,7 @@ public final class EventPurger
         {
             kept += range.segmentLength();
         }
-        // Such a recording has stopped, and a later one continues the stream.
+        // A stopped recording that has fully expired is deleted whole, because a later recording continues the stream.
         final boolean isWhole = !range.isActive() && range.endPosition() <= position &&
             file(id, kept).lastModified() <= expiredMs && guard.release(range, kept, range.endPosition());
         if (isWhole || kept > first)

@@ -46,7 +46,7 @@ public final class AgentThreadTracker
         }
         catch (final IOException ex)
         {
-            // Only Linux has the link, and only pinning needs it.
+            // The thread's kernel id is readable only on Linux, and only CPU pinning needs it.
             kernelIds.put(name, "unknown");
         }
         task.run();

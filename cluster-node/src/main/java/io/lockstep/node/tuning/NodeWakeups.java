@@ -104,8 +104,9 @@ public final class NodeWakeups
     }
 
     /**
-     * Returns the idle strategy with which the consensus module blocks until the archive answers. Neither the archive
-     * nor a lent driver would notice the request otherwise.
+     * Returns the idle strategy with which the consensus module blocks until the archive answers. It keeps the other
+     * threads polling. Otherwise neither the archive nor a media driver that is lent to the blocked thread would notice
+     * the request.
      */
     public IdleStrategy awaitingArchive()
     {

@@ -152,7 +152,10 @@ public final class PayoutFence
         size--;
     }
 
-    /** A client of an earlier release ignores the SiteReport. Without a result it times out, which is as safe. */
+    /**
+     * Sends the SiteReport, and the result unless it is withheld. A client of an earlier release ignores the report and
+     * times out without a result, which is equally safe.
+     */
     private void send(
         final ConnectedSession session, final DirectBuffer result, final int offset, final PayoutState state)
     {

@@ -84,7 +84,10 @@ public final class SessionReportPublisher
         }
     }
 
-    /** The venue's own processes get none, because they must retry while an operator repairs their keys. */
+    /**
+     * Sends a RevocationReport. The venue's own processes get none, because they must keep retrying while an operator
+     * repairs their keys.
+     */
     public void onRevoked(final long clusterSessionId)
     {
         final ConnectedSession session = sessions.get(clusterSessionId);

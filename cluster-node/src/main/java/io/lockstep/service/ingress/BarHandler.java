@@ -79,7 +79,8 @@ final class BarHandler
         }
         else if (bar >= 0 && CommandKind.SETTLEMENT_ACK != decoder.kind())
         {
-            // An older request may repeat an equal order that was placed. STALE_REQUEST leaves its outcome open.
+            // A request from before the bar may be a resend of an order that was placed. STALE_REQUEST tells the client
+            // that the outcome is unknown.
             final DeduplicationRule rule = decoder.kind().deduplication;
             final boolean mayBePlaced =
                 Scope.ORDER == rule.scope() && decoder.longAt(rule.requestTimeOffset()) < bars.sinceNs(bar);
@@ -88,7 +89,10 @@ final class BarHandler
         return bar >= 0;
     }
 
-    /** Money may have moved under a known id. Its repeat gets no verdict, because a reject would deny that. */
+    /**
+     * Rejects a barred money command. If its transfer id is known, the money may have moved already. No verdict is
+     * stored then, because a stored reject would deny that.
+     */
     private void rejectMoney(final CommandDecoder decoder)
     {
         AsciiFields.get(decoder.buffer(), decoder.body() + decoder.kind().deduplication.requestIdOffset(), transferId);
@@ -98,7 +102,10 @@ final class BarHandler
             isKnown ? PayoutState.UNCONFIRMED : PayoutState.NONE, core.nowNs());
     }
 
-    /** Only the node that prepares a restore sets a bar. An administrator could block a revocation with one. */
+    /**
+     * Only the node that prepares a restore may set a bar. Otherwise an administrator could bar the revocation of a
+     * key.
+     */
     void set(final long fingerprint, final SettingIngress settings)
     {
         RejectCode code = RejectCode.NONE;

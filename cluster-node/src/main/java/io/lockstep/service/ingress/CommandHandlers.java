@@ -79,8 +79,8 @@ final class CommandHandlers
     }
 
     /**
-     * The cases are equal on purpose. The JIT compiler profiles each call site separately, so a frequent command meets
-     * only its own handler, which can be inlined.
+     * The switch cases are identical on purpose. The JIT compiler profiles each call site separately, so a frequent
+     * command's site sees only its own handler, which can then be inlined.
      */
     void dispatch()
     {

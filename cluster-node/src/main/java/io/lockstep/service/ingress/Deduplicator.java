@@ -136,8 +136,8 @@ final class Deduplicator
     }
 
     /**
-     * Whether a cancel, an amendment or a move could do what its first copy did not. All others are evaluated, so that
-     * a client with a slow clock can still cancel.
+     * Whether a cancel, an amendment or a move could, as a duplicate, have an effect that the original did not. All
+     * others are evaluated, so that a client with a slow clock can still cancel.
      */
     private boolean isHarmfulAsCopy(final CommandDecoder decoder, final DirectBuffer buffer)
     {
@@ -146,7 +146,8 @@ final class Deduplicator
         {
             return known.isForgotten(decoder.accountId(), ownRequestTimeNs);
         }
-        // A time that old is no reading of a clock, so it says nothing about the order of requests.
+        // A request time beyond the maximum age is not a real clock reading, so it says nothing about the order of
+        // requests.
         if (DeduplicationRule.ABSENT == identity.requestIdOffset() ||
             Quantities.NULL_VALUE != decoder.longAt(TARGET_ID_OFFSET) ||
             ownRequestTimeNs < core.nowNs() - ExchangeLimits.MAX_REQUEST_AGE_NS)
@@ -271,7 +272,8 @@ final class Deduplicator
     {
         if (isKeyed && !identity.isMoney())
         {
-            // A key that may have been evicted never counts as the first.
+            // A command whose idempotency key may have been evicted is never classed as FIRST, so this one is known to
+            // be new.
             return false;
         }
         final long nowNs = core.nowNs();
@@ -357,11 +359,15 @@ final class Deduplicator
         }
     }
 
-    /** Whether a rejected money command has no verdict yet, because the correction of a restore may apply it. */
+    /**
+     * Whether a rejected money command must get no stored verdict yet, because a correction after a restore may still
+     * apply it.
+     */
     boolean awaitsCorrections(final RejectCode code)
     {
         final RecoveryPolicy.Phase phase = core.recovery().phase();
-        // An operator can unlock the keys early, so an old request waits until the opening has spent the token.
+        // An operator can unlock the keys early, so a request from before the restore may be corrected until the
+        // exchange opens.
         final boolean mayBeCorrected = phase.areKeysLocked() ||
             phase.hasToken() && (ownRequestTimeNs < core.site().payoutFloorNs() || hasKeyBeforeRestore());
         return mayBeCorrected && Scope.MONEY == identity.scope() && !core.isCorrection() &&
@@ -369,7 +375,10 @@ final class Deduplicator
             RejectCode.UNKNOWN_ACCOUNT == code || RejectCode.UNKNOWN_ASSET == code);
     }
 
-    /** After a restore, a correction may yet apply the very transfer that is rejected now. */
+    /**
+     * Whether a retry may get another result: after BUSY, or during a restore, when a correction may yet apply the very
+     * transfer that is rejected now.
+     */
     private boolean isRetryable(final RejectCode code)
     {
         final long floorNs = identity.isMoney() ? core.site().payoutFloorNs() : core.site().requestFloorNs;

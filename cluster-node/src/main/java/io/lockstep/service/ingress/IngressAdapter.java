@@ -227,7 +227,10 @@ public final class IngressAdapter
         endCommand();
     }
 
-    /** The core would reject it too, but with an event, which stays on the disks. The log is purged. */
+    /**
+     * Whether to reject an order before the core because the disks are full. The core would reject it too, but with an
+     * event, and events stay on disk whereas the log is purged.
+     */
     private boolean isStoppedByDiskGuard()
     {
         if (!core.capacities().isDiskGuardRejecting())
@@ -236,7 +239,7 @@ public final class IngressAdapter
         }
         return switch (decoder.kind().deduplication.scope())
         {
-            // A replacement may only cancel the rest of its order, which the core must decide.
+            // A replacement goes to the core, because it may turn out to be only a cancel of the order's rest.
             case ORDER, MOVE -> CommandKind.REPLACE_ORDER != decoder.kind();
             case QUOTES -> decoder.levelCount() > 0;
             default -> false;
@@ -245,7 +248,7 @@ public final class IngressAdapter
 
     private void answerCopy(final DirectBuffer buffer)
     {
-        // The fence asks the core who has sent the command.
+        // Set the requester even for a duplicate, because the payout fence asks the core who has sent the command.
         attribution.describe(core.requester());
         deduplicator.answerCopy(decoder, buffer);
     }
@@ -333,7 +336,7 @@ public final class IngressAdapter
     {
         if (0 != bars.size() && handlers.bars.rejects(decoder))
         {
-            // A copy must get the same verdict after the bar is lifted.
+            // Store the reject, so that a duplicate gets the same verdict after the bar is lifted.
             if (command.verdict.isRejected())
             {
                 deduplicator.remember();
@@ -397,9 +400,10 @@ public final class IngressAdapter
     }
 
     /**
-     * Cancels the orders that end with a session. Without any, the core's time stays, as it does in released logs.
+     * Cancels the orders that end with a session. If there are none, the core's time is not advanced, so that the logs
+     * of earlier releases replay unchanged.
      *
-     * @param trader if all its orders end, and otherwise null.
+     * @param trader the principal whose open orders must all be cancelled; otherwise null.
      */
     public void onDisconnect(
         final long sessionId, final Principal trader, final long logPosition, final long timestampNs)

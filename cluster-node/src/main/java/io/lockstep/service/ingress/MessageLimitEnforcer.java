@@ -23,7 +23,7 @@ import java.util.function.LongConsumer;
  */
 public final class MessageLimitEnforcer
 {
-    /** The sessions of a key learn from the reports what the others use. */
+    /** Limits are reported at this interval, so that each session of a key learns what the key's other sessions use. */
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final UnsafeBuffer buffer =
@@ -96,7 +96,10 @@ public final class MessageLimitEnforcer
         }
     }
 
-    /** Call it after each message. Until the next tick, a client would send 100 ms of commands at its earlier rate. */
+    /**
+     * Call it after each message, so that a changed limit is reported at once. Waiting for the next tick would let a
+     * client send 100 ms of commands at its earlier rate.
+     */
     public void onMessage(final ConnectedSession sender)
     {
         if (enforcedRevision != limiter.revision())
@@ -107,7 +110,8 @@ public final class MessageLimitEnforcer
                 enforce(keys.get(i), false);
             }
         }
-        // A client can miss the report that races with its logon, and the last one of a leader that has failed.
+        // Report again at a session's first message to this leader. A client can miss the report that races with its
+        // logon, and the last report of a leader that has failed.
         final boolean isFirst = sender.principal().isMetered() && egress.isSending() && sender.markFirstMessage();
         final Key key = isFirst || limiter.isSenderLockedOut() ? keyOf(sender) : null;
         if (null != key && !key.activity().isLockedOut())
@@ -121,7 +125,7 @@ public final class MessageLimitEnforcer
         final long elapsedNs = timestampNs - intervalStartNs;
         final boolean isDue = elapsedNs >= REPORT_INTERVAL_NS || elapsedNs < 0;
         intervalStartNs = isDue ? timestampNs : intervalStartNs;
-        // The first tick, and one after a step of the clock, have no true duration.
+        // Clamp the duration, because the elapsed time is meaningless at the first tick and after a step of the clock.
         final long durationNs = Math.max(REPORT_INTERVAL_NS, Math.min(elapsedNs, 2 * REPORT_INTERVAL_NS));
         activities.limitOfAll(limiter.budgets().limitOfAll());
         for (int i = keys.size() - 1; i >= 0; i--)

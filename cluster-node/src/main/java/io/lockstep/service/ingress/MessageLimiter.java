@@ -27,7 +27,10 @@ import java.util.function.LongPredicate;
  */
 final class MessageLimiter
 {
-    /** A trader's command is shorter than twice this, or has quote levels that count for more. */
+    /**
+     * An oversized entry is charged one message per this many bytes. A trader's valid command is shorter than twice
+     * this, or has quote levels that are charged more.
+     */
     private static final int BYTES_PER_MESSAGE = 512;
 
     private final RequestId requestId = new RequestId();
@@ -71,8 +74,9 @@ final class MessageLimiter
     }
 
     /**
-     * The limit in force. It drops to the lowest while all the key's accounts are suspended, also for an exempt key.
-     * An exchange that has no limit for this key or for all must serve it as earlier releases did.
+     * Returns the limit in force. It drops to the minimum while all the key's accounts are suspended, even for an
+     * exempt key. It does not drop if neither this key nor the exchange has a limit, because earlier releases served
+     * such a key without one.
      */
     int limitOf(final ConnectedSession session, final MessageBudget itsBudget)
     {

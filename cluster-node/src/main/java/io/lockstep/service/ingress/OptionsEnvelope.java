@@ -80,7 +80,8 @@ final class OptionsEnvelope
         }
         for (int i = 0; i < count; i++)
         {
-            // This check comes first, so that a node that knows the field answers like one that does not.
+            // Check the feature level first, so that a node that knows a field rejects it with the same code as a node
+            // that does not.
             final int entry = entries + i * entryLength;
             if (0 != (OrderFieldsCodec.presence(buffer, entry) & ~OrderField.presenceAt(featureLevel)))
             {

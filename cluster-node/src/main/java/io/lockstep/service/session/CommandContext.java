@@ -27,7 +27,10 @@ public final class CommandContext
     /** The command's result, filled in as the reply is built. */
     public final Verdict verdict = new Verdict();
 
-    /** Returns the close reason for a reply. A sender may not know the later reasons, unless it has asked for them. */
+    /**
+     * Returns the close reason for a reply. Newer reasons are mapped to older ones unless the sender has asked for
+     * them, because it may not know them.
+     */
     public CloseReason shown(final CloseReason reason)
     {
         return 0 == (replyOptions & ReplyOptions.EXACT_REASONS) ? reason.reported() : reason;

@@ -256,7 +256,8 @@ public final class Principal
             final long first = other.accountRanges[i];
             final long last = other.accountRanges[i + 1];
             isCovered = tradesFor(first);
-            // Any later gap begins right after one of our ranges.
+            // An uncovered account after the first would directly follow the end of one of our ranges, so test only
+            // those.
             for (int end = 1; end < accountRanges.length && isCovered; end += 2)
             {
                 final long accountId = accountRanges[end];
@@ -292,7 +293,10 @@ public final class Principal
         return id;
     }
 
-    /** The name by which staff know it. An id has no colon, so an issued principal shares it with none of the file. */
+    /**
+     * The name by which staff know the key. An issued principal's name cannot clash with one from the principals file,
+     * because the ids there have no colon.
+     */
     public String keyName()
     {
         return keyName;

@@ -126,7 +126,7 @@ public final class SnapshotLoader implements FragmentHandler
     private final OrderExtrasRecordDecoder orderExtrasRecord = new OrderExtrasRecordDecoder();
     private final OrderLimitsRecordDecoder orderLimitsRecord = new OrderLimitsRecordDecoder();
     private final FillLimitRecordDecoder fillLimitRecord = new FillLimitRecordDecoder();
-    /** The restorer reads them when the order's own record comes. */
+    /** The options of the next order. The restorer reads them when that order's own record arrives. */
     private final OrderFieldValues options = new OrderFieldValues();
     private final MakerProtectionRecordDecoder protectionRecord = new MakerProtectionRecordDecoder();
     private final ApiKeyRecordDecoder apiKeyRecord = new ApiKeyRecordDecoder();

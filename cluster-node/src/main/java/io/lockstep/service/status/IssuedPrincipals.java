@@ -61,7 +61,7 @@ public final class IssuedPrincipals
         areLocked = value;
     }
 
-    /** Of the keys of the file too. */
+    /** The activity of all SBE keys, including those of the principals file. */
     public KeyActivities activities()
     {
         return activities;

@@ -48,7 +48,9 @@ public final class KeyActivities
             messagesPerSecond = (1 - SMOOTHING) * messagesPerSecond + SMOOTHING * messageCount * 1e9 / durationNs;
         }
 
-        /** A logon and its close are log entries, although the session may send no message. */
+        /**
+         * Counts a logon against the key. A logon and its close are log entries, even if the session sends no message.
+         */
         public void onLogon()
         {
             recentLogonCount.incrementAndGet();

@@ -41,7 +41,7 @@ public final class ServiceCounters
         UNITS_OF_ONE_ASSET,
         /** Open client sessions. */
         SESSIONS,
-        /** Those among them that have no proof of sender. */
+        /** Open client sessions that have no proof of sender. */
         SESSIONS_WITHOUT_PROOF
     }
 

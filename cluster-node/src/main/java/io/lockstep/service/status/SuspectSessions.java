@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 public final class SuspectSessions
 {
-    /** What the log may take of such messages, from the start of this node, before any session is suspect. */
+    /**
+     * The bytes of messages with a bad proof that may enter the log, counted from this node's start, before any session
+     * becomes suspect.
+     */
     private static final long TOLERATED_BYTES = 256 * 1024;
     private static final int ENTRY_HEADERS_LENGTH = 64;
 

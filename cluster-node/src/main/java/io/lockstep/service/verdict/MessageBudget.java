@@ -20,9 +20,9 @@ public final class MessageBudget
     private static final long REJECT_CANCELS_NS = 2 * SECOND_NS;
     /** Twice the commands that the Java client has in flight by default. */
     private static final long TOLERATED_COMMANDS = 8_192;
-    /** The most that it can have in flight. */
+    /** The most commands that the Java client can have in flight. */
     private static final long MAX_IN_FLIGHT = 65_536;
-    /** The tolerance is kept as the time in which it is regained. */
+    /** The time in which one tolerated command is regained. The tolerance is stored as a multiple of this time. */
     private static final long REGAIN_COMMAND_NS = SECOND_NS / MessageLimit.MIN;
     private static final long TOLERANCE_NS = TOLERATED_COMMANDS * REGAIN_COMMAND_NS;
 
@@ -44,7 +44,10 @@ public final class MessageBudget
         return Hashing64.mix(Hashing64.mix(Hashing64.mix(keyName.hashCode(), limit), usedNs), timestampNs);
     }
 
-    /** It follows a timestamp that goes back, so that a clock that was once ahead does not stop the draining. */
+    /**
+     * Drains the bucket. The stored timestamp also follows the clock backwards, so that a clock that was once ahead
+     * does not stop the draining.
+     */
     public void drain(final long nowNs)
     {
         final long elapsedNs = Math.max(0, nowNs - timestampNs);

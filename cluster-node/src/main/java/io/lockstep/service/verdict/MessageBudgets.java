@@ -75,7 +75,10 @@ public final class MessageBudgets
         }
     }
 
-    /** Frees a budget that equals a new one, so nodes need not do it at the same time. */
+    /**
+     * Frees a budget only if it equals a new one. That changes no replicated state, so nodes may do it at different
+     * times.
+     */
     public void evict(final MessageBudget budget)
     {
         if (!budget.hasState())
