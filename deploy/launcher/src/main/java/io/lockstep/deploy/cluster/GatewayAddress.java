@@ -17,7 +17,7 @@ public record GatewayAddress(URI uri, SSLContext tls)
         this(uri, null);
     }
 
-    /** Has a connection to this gateway use {@link #tls}. */
+    /** Makes a connection to this gateway use {@link #tls}. */
     public void secure(final HttpURLConnection connection)
     {
         if (null != tls && connection instanceof HttpsURLConnection https)

@@ -89,7 +89,7 @@ public final class LeaderMove
             (next == target ? "" : ", because " + name(target) + " fell behind or failed during the election"));
     }
 
-    /** The election waits for every node's vote, so a missing node would stop trading until its timeouts. */
+    /** The election waits for every node's vote, so a missing node would stop trading until the election times out. */
     private void requireReady(final int node)
     {
         final StatusPageClient.Answer ready = get(node, "/readyz");
@@ -164,7 +164,10 @@ public final class LeaderMove
         return leader.get();
     }
 
-    /** A service reports a term once a quorum has committed its start, so such a leader takes commands. */
+    /**
+     * Returns the leader of a term after the given one, or NONE. A service reports a term only once a quorum has
+     * committed its start, so that leader accepts commands.
+     */
     private int leaderAfter(final long termId)
     {
         final List<NodeStatus> pages = IntStream.range(0, nodeCount()).mapToObj(this::status).toList();

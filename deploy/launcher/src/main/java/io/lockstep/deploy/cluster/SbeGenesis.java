@@ -59,7 +59,8 @@ public final class SbeGenesis implements GenesisSender
         final Supplier<Session> sessions)
     {
         final Defaults defaults = setUp.release();
-        // Other exchanges with two events are complete. One that was given these defaults later has kept values.
+        // Only a new exchange whose defaults include the message limit can be unfinished after two events. An exchange
+        // that was given these defaults later has kept values, which excludes it here.
         final boolean mayLackMessageLimit =
             defaults.has(ChangedDefault.MESSAGE_LIMIT) && !setUp.hasRun() && setUp.kept().isEmpty();
         final long unfinishedEventSeq = mayLackMessageLimit ? FILL_LIMIT_EVENT_SEQ : GENESIS_EVENT_SEQ;
@@ -91,7 +92,8 @@ public final class SbeGenesis implements GenesisSender
                 throw new CommandFailure("the cluster rejects chain id " + chainId + ": " + reply.code() +
                     "; the data in " + dir + " belongs to another chain");
             }
-            // The reply is a duplicate if the first one was lost, or an earlier start was interrupted here.
+            // Also set the limits after a duplicate reply: the first reply may have been lost, or an earlier start
+            // interrupted here.
             if (reply.eventSeq() <= unfinishedEventSeq && defaults.has(ChangedDefault.FILL_LIMIT))
             {
                 session.setFillLimit().requireApplied("the limit on fills");

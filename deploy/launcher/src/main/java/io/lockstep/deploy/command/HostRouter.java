@@ -31,13 +31,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Executes commands, and takes those with {@link RunsOnHost} to their host. With the directory of a cluster it repeats
- * the command there, without {@code --dir}. On a host it rejects a command that belongs on another. Stateless.
+ * Executes commands, and routes those annotated with {@link RunsOnHost} to the right host. Given a cluster's directory,
+ * it reruns the command on that host without {@code --dir}. On a host, it rejects a command that belongs on another
+ * host. Stateless.
  */
 public final class HostRouter implements IExecutionStrategy
 {
     private static final String DIR = "--dir";
-    /** These name the files of a process on this machine, which leaves nothing to find. */
+    /** These options name the files of a process on this machine, so a command that has one needs no routing. */
     private static final List<String> EXPLICIT = List.of("--config", "--node", "--standby");
     private static final int SSH_FAILED = 255;
 
@@ -152,14 +153,17 @@ public final class HostRouter implements IExecutionStrategy
         };
     }
 
-    /** A bridge that stands by would keep the request until it takes over, perhaps months later. */
+    /** Picks the active bridge. A standby bridge would keep the request until it takes over, perhaps months later. */
     private static List<ClusterProcess> writer(final List<ClusterProcess> bridges, final String sink)
     {
         return first(bridges, (bridge) -> bridge.bridge().hasAnswered() &&
             BridgeStatus.State.STANDBY != bridge.bridge().stage(sink).state());
     }
 
-    /** For each shard that the command means, the first bridge at which it fits. If none does, the first bridge. */
+    /**
+     * For each shard that the command selects, returns the first bridge at which the shard's state matches. If there is
+     * none, returns the first bridge.
+     */
     private static List<ClusterProcess> ofShards(
         final List<ClusterProcess> bridges, final ParseResult command, final Predicate<BridgeStatus.State> fits)
     {

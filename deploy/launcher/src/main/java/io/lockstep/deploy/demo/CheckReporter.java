@@ -67,7 +67,7 @@ public final class CheckReporter
         out.flush();
     }
 
-    /** For a failure from which those of all later steps would follow. */
+    /** Call it after a failure that would make all later steps fail too. */
     public void skipLaterSteps()
     {
         broken = true;

@@ -88,7 +88,10 @@ public record RemoteSmokeTarget(
         }
     }
 
-    /** The bridge has just written to the store, so one that shuts this machine out is no fault of the exchange. */
+    /**
+     * Omits the check if this machine cannot read the store. That is not a failure of the exchange, because the bridge
+     * has just written to the store.
+     */
     private static void read(final CheckReporter checks, final String what, final Runnable check)
     {
         try
@@ -102,7 +105,7 @@ public record RemoteSmokeTarget(
         }
         catch (final KafkaException ex)
         {
-            // The client reports a broker's name that does not resolve in this way.
+            // The Kafka client reports an unresolvable broker name as a ConfigException.
             if (!(ex.getCause() instanceof ConfigException))
             {
                 throw ex;

@@ -22,7 +22,10 @@ public final class SmokeScenario
     private static final int COIN_ASSET = 4095;
     private static final long SELLER = (1L << 53) - 2;
     private static final long BUYER = (1L << 53) - 3;
-    /** Within the minute that the exchange accepts, with a margin for clock skew. */
+    /**
+     * How far a request time is set ahead of the clock. The exchange accepts up to a minute, and the rest is a margin
+     * for clock skew.
+     */
     private static final long CLOCK_LEAD_MS = 57_000;
     private static final long FLOOR_TIMEOUT_MS = 10_000;
 
@@ -180,7 +183,10 @@ public final class SmokeScenario
             "transfer_in", "request_id", "smoke-" + id + run, "user_id", account, "asset", asset, "amount", amount);
     }
 
-    /** Just after a restore, only a request time that is ahead is above the payout floor. */
+    /**
+     * Just after a restore, the payout floor is still in the future. A withdrawal rejected for that reason is retried
+     * with a request time ahead of the clock.
+     */
     private Reply withdraw(final String id, final long account, final String asset, final String amount)
     {
         final Reply[] reply = {desk.cashier(

@@ -162,7 +162,8 @@ final class TradingSteps
             checks.equal("withdrawal of too much over SBE", "INSUFFICIENT_BALANCE", cashier.send(
                 (client) -> client.withdraw(SELLER, BTC, 900_000_000_000L, "withdraw-too-much-sbe")).code());
         }
-        // Before the orders over SBE, because the state changes when the verdict on such an order expires.
+        // Compare the hash before the SBE orders, because the state changes when the stored result of such an order
+        // expires.
         checks.equal("state hash after the rejects", before, world.agreedStateHash().hash());
         try (BlockingClient trader = ClusterClients.connect(world.instance(), "trader-1002"))
         {

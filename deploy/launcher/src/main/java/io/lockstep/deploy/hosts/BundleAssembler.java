@@ -57,11 +57,12 @@ final class BundleAssembler
         {
             files.put(HostFiles.TUNNEL, new Content(Access.ROOT, tunnelOf(host)));
         }
-        // A node comes first, so a standby on its host shares its principals.
+        // The node role is added first, so a standby on the same host shares the node's principals file.
         roles.forEach((role) -> addRole(files, host, role));
         if (roles.contains(Role.BRIDGE))
         {
-            // For loss apply and open after a restore, when nobody should have to search for it.
+            // The commands loss apply and open need the admin key after a restore, when nobody should have to search
+            // for it.
             files.put(HostFiles.ADMIN_KEY, new Content(Access.ROOT, HostFiles.read(keys.resolve("admin.key"))));
         }
         return new Bundle(files);
@@ -103,7 +104,8 @@ final class BundleAssembler
         }
         if (Role.GATEWAY == role && settings.containsKey(Defaults.KEY))
         {
-            // A model that was copied, or saved by 0.7.0, does not tell the gateway which scheme the exchange has.
+            // Set the execution id scheme explicitly. The gateway cannot infer it from a read model that was copied, or
+            // saved by 0.7.0.
             settings.putIfAbsent(
                 ChangedDefault.EXECUTION_IDS.key(), cluster.defaults().valueOf(ChangedDefault.EXECUTION_IDS));
         }
@@ -144,7 +146,10 @@ final class BundleAssembler
             new Content(Access.PUBLIC, HostFiles.format(GENERATED + role.word() + ".KEY=VALUE", settings)));
     }
 
-    /** The gateways sign their lookups with the feed's secret, and restart before or after a feed in a rotation. */
+    /**
+     * Gives a feed the overlapping secret of a key rotation. The gateways sign their lookups with the feed's secret,
+     * and during a rotation they may restart before or after the feed.
+     */
     private void addOverlapKey(final Map<String, String> settings, final Map<String, String> secrets)
     {
         final String id = Role.FEED.word();

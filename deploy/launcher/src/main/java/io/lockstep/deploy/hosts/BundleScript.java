@@ -9,7 +9,10 @@ import java.nio.file.Path;
 /** The shell script at the start of a bundle. It installs the package that follows it, and joins. Stateless. */
 final class BundleScript
 {
-    /** It comes first, because the shell rejects a command that is cut. The size is padded to a fixed width. */
+    /**
+     * The size check comes first, because the shell would reject a truncated command. The size is padded to a fixed
+     * width.
+     */
     private static final String CHECK_SIZE = """
         #!/bin/sh
         [ $(wc -c < "$0") -eq %-12d ] || { echo "lockstep: $0 is damaged; copy it again" >&2; exit 1; }
@@ -51,7 +54,10 @@ final class BundleScript
         fi
         command -v nft > /dev/null || get nftables
         """;
-    /** The checks precede the package, which replaces the jars of running processes. They need a release with them. */
+    /**
+     * Runs the safety checks before the package is installed, because installing replaces the jars of running
+     * processes. If the installed release lacks the checks, they run from the new package.
+     */
     private static final String GUARD = """
           if command -v lockstep > /dev/null; then
             guard=lockstep
@@ -61,7 +67,7 @@ final class BundleScript
             "$guard" cluster join --before-install=%s "$@" -- "$0"
           fi
         """;
-    /** The temporary folder may forbid execution. */
+    /** Runs the unpacked launcher through bash, because the temporary folder may be mounted noexec. */
     private static final String GUARD_OF_PACKAGE = "dpkg-deb -x \"$deb\" \"$folder/new\"; guard=unpacked; " +
         "unpacked() { bash \"$folder/new/usr/share/lockstep/bin/lockstep\" \"$@\"; }";
     private static final String DROP_FORCE = """

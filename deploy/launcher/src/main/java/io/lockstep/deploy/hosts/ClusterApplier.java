@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Brings the hosts in line with the stored description, one at a time. It keeps no state of its own: the hosts tell
- * how far an earlier run has come, so a repetition continues there. Not thread-safe.
+ * Updates the hosts to match the stored description, one at a time. It keeps no state of its own: each host records how
+ * far an earlier run got, so a rerun continues from there. Not thread-safe.
  */
 public final class ClusterApplier
 {
@@ -53,9 +53,9 @@ public final class ClusterApplier
     public enum Mode
     {
         APPLY,
-        /** It only shows the order too. */
+        /** Also shows the order of the hosts, and changes nothing. */
         DRY_RUN,
-        /** It runs the bundles without starting a process, and so without a check. */
+        /** Runs the bundles without starting any process, and so without a health check. */
         HELD
     }
 
@@ -173,7 +173,7 @@ public final class ClusterApplier
                     require(ClusterWatcher.GRACE_MS, (poll) -> poll.missingForQuorum(plan.incoming()));
                 final HostState next = RolloutPlanner.next(left, cluster, health.leader());
                 left.remove(next);
-                // An earlier release's bundle would not do this by itself.
+                // Move the leadership here, because the bundle of an earlier release does not do that itself.
                 if (next.restartsNode() && next.host().equals(health.leader()) && health.canMoveLeader() &&
                     plan.incoming().isEmpty())
                 {

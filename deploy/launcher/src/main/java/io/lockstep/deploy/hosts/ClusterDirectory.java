@@ -63,7 +63,7 @@ public final class ClusterDirectory
     }
 
     /**
-     * Lays options over the stored description, and writes the bundles.
+     * Merges options into the stored description, and writes the bundles.
      *
      * @param removals each {@code KEY}, or {@code KEY=ITEM} for one item of a list.
      */
@@ -140,7 +140,7 @@ public final class ClusterDirectory
         }
         if (isReplacement)
         {
-            // The exchange has run, and the new host may have a gateway that does not know it.
+            // Stop offering the genesis: the exchange has already run, and a gateway on the new host may not know that.
             site.withdrawGenesis();
         }
         createKeys(cluster);
@@ -174,11 +174,11 @@ public final class ClusterDirectory
         final Map<String, Bundle> bundles = rendering.bundles();
         final DebianPackage deb = rendering.deb();
         assembler.writeFixTrust();
-        // The keys exist nowhere else yet.
+        // Fsync the keys, because this is still their only copy.
         DurableFiles.syncTree(keys());
         if (!cluster.values().equals(stored.values()))
         {
-            // Otherwise the operator's comments stay.
+            // Rewrite the file only after a change, because rewriting drops the operator's comments.
             DurableFiles.write(file(), cluster.text());
         }
         site.saveNodes(cluster);
@@ -193,7 +193,8 @@ public final class ClusterDirectory
         writeGuestTunnels(cluster, assembler);
         for (final String host : previous.hosts())
         {
-            // Without a bundle, the description was copied from another site, whose hosts must keep running.
+            // Report only hosts that have a bundle here. A host without one comes from another site's description, and
+            // must keep running.
             if (!bundles.containsKey(host) && Files.exists(bundle(host)))
             {
                 DirectoryTree.delete(bundle(host));
@@ -260,7 +261,10 @@ public final class ClusterDirectory
         }
     }
 
-    /** An edit of the file must not hide which host had which role, or which exchange this is. */
+    /**
+     * Takes the hosts from the last rendered description, and requires its chain id. A manual edit of the file must not
+     * hide which host had which role, or which exchange this is.
+     */
     private ClusterDescription withHostsOf(final ClusterDescription rendered, final ClusterDescription stored)
     {
         final Map<String, String> values = stored.values();
@@ -331,7 +335,10 @@ public final class ClusterDirectory
             () -> RoleSettings.requireReachable(cluster, role, errors));
     }
 
-    /** They stay in the description, and return with the next upgrade. */
+    /**
+     * Warns of settings that the release does not know. They stay in the description, and take effect again after an
+     * upgrade.
+     */
     private void warnAboutUnknownKeys(final ClusterDescription cluster, final Release release)
     {
         for (final Role role : Role.values())

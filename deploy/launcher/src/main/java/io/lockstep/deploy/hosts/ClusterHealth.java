@@ -55,7 +55,7 @@ record ClusterHealth(List<Fault> faults, String leader, long featureLevel, boole
             NodeStatus.leadershipById(nodes).confirmed().map((id) -> processes.get(id).host()).orElse(""),
             nodes.stream().filter(NodeStatus::hasAnswered).mapToLong(NodeStatus::featureLevel).max().orElse(UNKNOWN),
             status.eventSeq() > 0,
-            // The leader's id and the handover both came with 0.7.0.
+            // A node that reports the leader's id also supports the handover, because release 0.7.0 added both.
             nodes.stream().filter(NodeStatus::hasAnswered).allMatch((node) -> null != node.raft().leaderId()));
     }
 
@@ -72,7 +72,7 @@ record ClusterHealth(List<Fault> faults, String leader, long featureLevel, boole
             .collect(Collectors.joining(", "));
     }
 
-    /** What the cluster lacks to have a leader, and all nodes but the exempt ones ready; empty if nothing. */
+    /** Says why the cluster lacks a leader, or why a node that is not exempt is not ready; empty if all is well. */
     String missingForQuorum(final Collection<String> exempt)
     {
         final String nodes = describe((fault) -> fault.isNode() && !exempt.contains(fault.host));

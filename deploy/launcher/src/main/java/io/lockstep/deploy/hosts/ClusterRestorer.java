@@ -32,7 +32,7 @@ public final class ClusterRestorer
     public static final String UNTIL = "--until";
 
     private static final String PREPARED_TAG = "lockstep-prepared ";
-    /** Neither ssh nor sudo exits with it. */
+    /** The exit code for a host that lacks the folder. Neither ssh nor sudo uses this code. */
     private static final int NO_FOLDER = 10;
 
     /** One process stands for each host. */
@@ -128,7 +128,7 @@ public final class ClusterRestorer
     /** Takes the steps that are left once the nodes and the first bridge are restored. */
     public Result resume(final String id, final Goal goal)
     {
-        // The first bridge would apply its open corrections again, which needs a closed exchange.
+        // Skip the first bridge's host. It would apply its open corrections again, which needs a closed exchange.
         hosts.keySet().removeIf(this::isRecorder);
         probe(Path.of("/"));
         return runSteps(id, Map.of(), goal, new Request(null, null, null, List.of()));

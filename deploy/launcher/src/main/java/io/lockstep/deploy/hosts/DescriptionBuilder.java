@@ -33,7 +33,7 @@ public final class DescriptionBuilder
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,199})(?:=(.*))?");
     private static final Pattern SETTING = Pattern.compile("([a-z]+)\\.([a-z0-9.]+)=(.*)");
     private static final Pattern PORTS = Pattern.compile("([1-9]\\d{0,4})(?:-([1-9]\\d{0,4}))?");
-    /** It goes into unit files unquoted. */
+    /** The allowed folder names are restricted, because they are written into systemd unit files unquoted. */
     private static final Pattern FOLDER = Pattern.compile("(/\\w[\\w.-]*)+/?");
     /** The services' sandbox hides these. */
     private static final Pattern HIDDEN_FOLDER = Pattern.compile("/(home|root|tmp|var/tmp|run/user)(/.*)?");
@@ -195,7 +195,10 @@ public final class DescriptionBuilder
         return this;
     }
 
-    /** An exchange with a past keeps its ids and its layout, whether an option or an edit names other defaults. */
+    /**
+     * An exchange that has already run keeps its id scheme and its layout, even if an option or an edit selects other
+     * defaults.
+     */
     void carryOverDefaults(final ClusterDescription before, final Consumer<String> out)
     {
         if (!Objects.equals(values.get(Defaults.KEY), before.values().get(Defaults.KEY)))

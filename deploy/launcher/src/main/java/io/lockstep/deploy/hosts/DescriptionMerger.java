@@ -23,15 +23,18 @@ import static io.lockstep.deploy.hosts.DescriptionBuilder.DEFAULT_REPLICATION;
 import static io.lockstep.deploy.hosts.DescriptionReader.items;
 
 /**
- * Lays the options of {@code cluster init} over a stored description. An omitted key stays, unless the run has the form
- * and the defaults of 0.7.0, whose scripts withdraw by omission. Not thread-safe.
+ * Merges the options of {@code cluster init} into a stored description. An omitted key keeps its value. The exception
+ * is a run with the form and the defaults of 0.7.0, where scripts remove a key by omitting it. Not thread-safe.
  */
 final class DescriptionMerger
 {
     private static final String NODES = HOSTS + Role.NODE.word();
     private static final List<String> FIRST_RUN_KEYS = List.of(NODES, HOSTS + Role.GATEWAY.word(),
         HOSTS + Role.BRIDGE.word(), ClusterDescription.KAFKA, ClusterDescription.CQL);
-    /** Settings and the tunnel are not among these, because their loss would expose traffic or delete events. */
+    /**
+     * The keys that such a 0.7.0 run removes by omitting them. Settings and the tunnel are excluded, because losing
+     * them would expose traffic or delete events.
+     */
     private static final List<String> WITHDRAWN_BY_OMISSION =
         List.of(HOSTS, ADMIT, ClusterDescription.SPARED_UDP, ClusterDescription.FIX, PACKAGE);
     private static final String FIX_SETTINGS = ClusterDescription.SET + Role.GATEWAY.word() + ".fix.";
@@ -60,7 +63,10 @@ final class DescriptionMerger
         }
     }
 
-    /** From the defaults of 0.8 on, a new exchange does without an archive or backups only if it says so. */
+    /**
+     * With the defaults of 0.8 or later, a new exchange must name an event archive and a backup destination, or opt out
+     * explicitly.
+     */
     static void requireDestinations(final Map<String, String> given)
     {
         final List<String> missing = Stream.of(ClusterDescription.EVENT_ARCHIVE, ClusterDescription.BACKUP_TO)
@@ -84,7 +90,7 @@ final class DescriptionMerger
         }
         if (isOtherSite)
         {
-            // The description is a copy, and its hosts keep serving the first site.
+            // Drop the hosts: the description was copied from the first site, which those hosts keep serving.
             values.keySet().removeIf((key) -> key.startsWith(HOSTS));
         }
         if (isWhole && !given.containsKey(PACKAGE) && values.containsKey(PACKAGE) &&

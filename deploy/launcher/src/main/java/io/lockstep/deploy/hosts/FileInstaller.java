@@ -53,7 +53,7 @@ final class FileInstaller
             final Path unfinished = DurableFiles.unfinished(file);
             Files.deleteIfExists(unfinished);
             SecretFile.create(unfinished, "");
-            // The services' user may write to /var/lib/lockstep, so root follows no link there.
+            // Do not follow symbolic links: this runs as root, and the service user can write to /var/lib/lockstep.
             try (FileChannel channel =
                 FileChannel.open(unfinished, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS))
             {

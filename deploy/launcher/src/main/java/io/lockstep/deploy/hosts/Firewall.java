@@ -33,7 +33,8 @@ public final class Firewall
         final List<String> rules = new ArrayList<>(List.of(
             "type filter hook input priority filter; policy accept;",
             "iifname \"lo\" accept",
-            // Not every established flow: a host that is no longer listed must lose its access.
+            // Accept only replies, and not every established flow, so that a host that is no longer listed loses its
+            // access.
             "ct state established,related ct direction reply accept"));
         final Set<String> drops = new LinkedHashSet<>();
         for (final PortTable.Row row : PortTable.ROWS)

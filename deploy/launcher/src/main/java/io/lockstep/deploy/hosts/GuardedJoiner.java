@@ -165,7 +165,7 @@ public final class GuardedJoiner
         final List<String> moved = IntStream.range(0, Math.min(before.size(), after.size()))
             .filter((id) -> !before.get(id).equals(after.get(id)))
             .mapToObj(bundle.cluster().hosts(Role.NODE)::get).toList();
-        // Settings that were written by hand may name the same members in another way.
+        // Require a stored description, because hand-written settings may spell the same members differently.
         return 1 == moved.size() && !moved.contains(host) && Files.exists(at(HostFiles.DESCRIPTION)) ?
             moved : List.of();
     }

@@ -152,7 +152,10 @@ public final class HostDeployment extends ClusterDeployment
             "has the initial keys. On the operator's machine, give it the --dir of cluster init"));
     }
 
-    /** Of several keys none is chosen, because the audit trail would name someone who did not act. */
+    /**
+     * Finds the only API key with this permission. If there are several, none is chosen, because the audit trail could
+     * name someone who did not act.
+     */
     private Optional<ApiKey> findApiKey(final String permission)
     {
         if (!has(Role.GATEWAY))
@@ -174,7 +177,7 @@ public final class HostDeployment extends ClusterDeployment
         final Path file = dataDir(Role.NODE).resolve(SNAPSHOT_FILE);
         try
         {
-            // Unlike a write, this follows no link that the node's user has left for root.
+            // Unlike a write, createFile does not follow a symbolic link that the node's user has planted for root.
             Files.createFile(file);
         }
         catch (final FileAlreadyExistsException ex)

@@ -99,13 +99,19 @@ public final class HostJoiner
         return started;
     }
 
-    /** Not before the processes run: a site that waits for a promotion must leave the other's backups alone. */
+    /**
+     * Starts the timers, but only once the processes run. A site that waits for a promotion must not touch the other
+     * site's backups.
+     */
     private void scheduleJobs()
     {
         new UpkeepInstaller(system, bundle).timers().forEach((timer) -> converge(timer, "restart", List.of()));
     }
 
-    /** Only before the first start on this host, so that a bundle does not take a lost disk for a new one. */
+    /**
+     * Marks the data folder as allowed to create the cluster. This happens only before the first start on this host, so
+     * that a later bundle does not mistake a lost disk for a new one.
+     */
     private void markNewDataFolder()
     {
         final String dataDir = bundle.properties(Role.NODE.settingsFile()).get(Role.NODE.dataKey);
@@ -162,7 +168,7 @@ public final class HostJoiner
     {
         if (HostFiles.API_KEYS.equals(path) && Files.exists(at(path)))
         {
-            // The gateway merges the other lines from api.keys.source.file.
+            // Update only the sealing keys. The gateway merges the other lines from api.keys.source.file.
             updateSealingKeys(SealingKeys.in(content.text()));
             return;
         }
@@ -175,7 +181,7 @@ public final class HostJoiner
 
     private void updateSealingKeys(final List<String> ofBundle)
     {
-        // The services' user may write to this folder, so root follows no link there.
+        // Do not follow symbolic links: this runs as root, and the service user can write to this folder.
         final String text = HostFiles.read(at(HostFiles.API_KEYS), LinkOption.NOFOLLOW_LINKS);
         final List<String> ofHost = SealingKeys.in(text);
         final List<String> merged = SealingKeys.merge(ofHost, ofBundle);
@@ -259,7 +265,7 @@ public final class HostJoiner
                 paths.add(path);
             }
         });
-        // Two builds of the package may have the same version and the same file times.
+        // Include the jars' content, because two builds of the package may have the same version and file times.
         HostFiles.read(at(HOME + "classpath/" + Path.of(role.module).getFileName())).lines()
             .forEach((jar) -> paths.add(HOME + jar));
         return paths.stream().map(this::at).toList();

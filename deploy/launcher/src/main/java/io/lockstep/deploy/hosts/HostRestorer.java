@@ -38,7 +38,10 @@ import java.util.stream.Stream;
 public final class HostRestorer
 {
     private static final String STATE = HostFiles.ETC + "restored.properties";
-    /** With the next two keys, this host's last preparation. The other keys are roles, with their restore's id. */
+    /**
+     * This key and the next two describe this host's last prepared backup. Each other key is a role, with the id of its
+     * restore.
+     */
     private static final String SOURCE = "source";
     private static final String PREPARED = "prepared";
     private static final String STARTED = "started";
@@ -71,7 +74,10 @@ public final class HostRestorer
         host.processes().stream().filter((it) -> it.host().equals(name)).forEach((it) -> own.put(it.role(), it));
     }
 
-    /** Whether a command without {@code --dir} means this host's cluster. A user who cannot see that is told so. */
+    /**
+     * Whether a command without {@code --dir} refers to this host's cluster. Also true if the user cannot check for the
+     * description, so that the command reports the missing permission.
+     */
     public static boolean isMeant(final Instance instance)
     {
         return instance.isOnInstalledHost() && !Files.notExists(Path.of(HostFiles.DESCRIPTION));
@@ -83,7 +89,7 @@ public final class HostRestorer
         {
             throw new CommandFailure("this form of the command stops and starts services; run it with sudo");
         }
-        // On a new host, only a service's first start would create it.
+        // Create the data folder, which on a new host does not exist until a service first starts.
         HostSystem.LOCAL.require("install", "-d", "-o", "lockstep", "-g", "lockstep", "-m", "750", HostFiles.DATA);
         // The services' user may be unable to enter the current directory.
         return new HostRestorer(HostSystem.LOCAL, ClusterPoller::poll, (command) -> Foreground.run(command.get(0),
@@ -115,7 +121,9 @@ public final class HostRestorer
         return PreparedBackup.open(target);
     }
 
-    /** Nodes that have run on a preparation, and are lost again, need a new one. */
+    /**
+     * Whether nodes have already run on this prepared backup. If they are lost again, they need a newly prepared one.
+     */
     private boolean isUsedUp(final Path prepared)
     {
         return RestoreManifest.read(prepared).map(RestoreManifest::id)
@@ -141,7 +149,8 @@ public final class HostRestorer
         {
             throw new CommandFailure("this host runs no standby; run this command on the standby's host");
         }
-        // A standby that has followed a restored cluster since must not find its earlier preparation.
+        // Name the folder after the last restore, so that a standby that has since followed a restored cluster does not
+        // reuse its earlier prepared copy.
         final Path target = at(HostFiles.DATA + "promoted-" + state.getOrDefault(Role.STANDBY.word(), "first"));
         asService(withPoint(
             before, LOCKSTEP, "promote", "--standby", Role.STANDBY.settingsFile(), "--into", target, "--no-advice"));

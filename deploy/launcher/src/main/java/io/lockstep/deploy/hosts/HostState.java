@@ -21,14 +21,17 @@ record HostState(
     String host, Stage stage, ClusterDescription installed, List<String> changes, boolean runsNode,
     boolean restartsNode, boolean goesBack, String appliedMark)
 {
-    /** How far {@code cluster apply} has come on a host. It is marked before its bundle runs, and once it is ready. */
+    /**
+     * How far {@code cluster apply} has come on a host. The host gets a mark before its bundle runs, and another once
+     * it is ready.
+     */
     enum Stage
     {
-        /** It has never joined, or has not been ready since. */
+        /** The host has never joined, or has not been ready since it joined. */
         NEW,
         /** A change has begun, and has not ended with a ready host. */
         UNFINISHED,
-        /** It differs from its bundle, or someone else has run that. */
+        /** The host differs from its bundle, or the bundle was run by someone else. */
         OUTDATED,
         CURRENT
     }
@@ -42,7 +45,8 @@ record HostState(
         {
             changes.add("package: " + survey.release().version() + " -> " + deb.release().version());
         }
-        // The gateway writes to its key file, so only the mark tells whether the bundle's has reached it.
+        // Skip the API key file, which the gateway modifies. Only the host's mark shows whether the bundle's version
+        // was installed.
         final List<String> paths = bundle.files().keySet().stream().filter((path) -> !HostFiles.API_KEYS.equals(path))
             .filter((path) -> differs(path, bundle, survey)).toList();
         paths.stream().filter((path) -> !HostFiles.DESCRIPTION.equals(path))

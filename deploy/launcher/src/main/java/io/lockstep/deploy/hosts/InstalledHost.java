@@ -51,7 +51,8 @@ public final class InstalledHost
             return ClusterProcess.of(cluster.get());
         }
         final List<ClusterProcess> found = new ArrayList<>();
-        // The gateway comes last, because it names processes that this host may have described better.
+        // Read the gateway's settings last, because they also name processes that this host's other settings may
+        // describe better.
         for (final Role role : List.of(Role.NODE, Role.STANDBY, Role.BRIDGE, Role.FEED, Role.GATEWAY))
         {
             final Map<String, String> settings = settings(role);

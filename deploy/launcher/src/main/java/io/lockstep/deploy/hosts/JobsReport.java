@@ -23,7 +23,7 @@ public final class JobsReport
         this.pages = pages;
     }
 
-    /** It prints nothing for a trial on loopback. */
+    /** Prints nothing for a trial exchange on loopback. */
     public void print(final PrintWriter out, final Instant now)
     {
         if (pages.values().stream().anyMatch((page) -> page.contains("\nlockstep_node_trial 0\n")))

@@ -96,7 +96,7 @@ final class JoinGuard
                 file.getValue().text().strip().equals(HostFiles.read(at(file.getKey())).strip()));
     }
 
-    /** With another id or other members, a node would vote twice, or count a quorum that is none. */
+    /** With a different node id or member list, a node could vote twice, or count a false quorum. */
     private void requireSameNode()
     {
         final Map<String, String> installed = HostFiles.properties(at(Role.NODE.settingsFile()));

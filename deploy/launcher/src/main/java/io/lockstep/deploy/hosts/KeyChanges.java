@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Words the differences between two descriptions, or two settings files. Both keep secrets in other files. */
+/**
+ * Describes the differences between two descriptions, or two settings files. It is safe to print values, because both
+ * kinds of file keep their secrets elsewhere.
+ */
 final class KeyChanges
 {
     private KeyChanges()

@@ -53,7 +53,7 @@ final class OperatorDeployment extends ClusterDeployment
     public List<String> onHostOf(final ClusterProcess process, final List<String> command)
     {
         final List<String> ssh = List.of(System.getenv().getOrDefault("LOCKSTEP_SSH", "ssh").strip().split("\\s+"));
-        // A login without a terminal may lack the folder of runuser.
+        // The PATH of a non-interactive login may lack /usr/sbin, which has runuser.
         return new SshHosts(ssh, cluster, (line) -> {}).command(process.host(),
             "PATH=$PATH:/usr/sbin exec " + command.stream().map(ShellQuoter::of).collect(Collectors.joining(" ")));
     }
@@ -63,11 +63,11 @@ final class OperatorDeployment extends ClusterDeployment
     {
         final Map<String, String> settings = bridgeSettingsFor(cluster);
         settings.replaceAll((key, value) -> key.endsWith(".file") ? ownCopyOf(value) : value);
-        // The tools create neither folder.
+        // These two paths are placeholders: the tools create neither folder.
         final String unused = CommonContext.generateRandomDirName();
         settings.put("aeron.dir", unused);
         settings.put("journal.dir", unused + "-journal");
-        // Without the mount, the tools read as far back as the nodes' events go.
+        // If the event archive is not mounted here, the tools read only the events that the nodes still have.
         settings.computeIfPresent("events.archive.dir", (key, dir) -> Files.isDirectory(Path.of(dir)) ? dir : null);
         return temporaryFile(HostFiles.format("The bridge's settings, for a tool on this machine.", settings));
     }

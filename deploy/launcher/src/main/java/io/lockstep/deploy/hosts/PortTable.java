@@ -40,7 +40,10 @@ final class PortTable
     private static final Set<Role> ALL = EnumSet.allOf(Role.class);
     private static final Set<Audience> WATCHERS = EnumSet.of(OPERATOR, MONITOR);
 
-    /** The settings of the gateway's two rows. No other host has these ports in its settings, so they may move. */
+    /**
+     * The settings for the ports in the gateway's two rows. The operator may change these ports, because no other
+     * host's settings refer to them.
+     */
     private static final Map<Needs, List<String>> MOVABLE_KEYS = Map.of(
         Needs.NOTHING, List.of("http.port"),
         Needs.FIX, List.of("fix.order.entry.port", "fix.drop.copy.port", "fix.market.data.port"));

@@ -30,12 +30,12 @@ public final class RestoreProcedure
         PREPARED,
         /** The lost changes are recorded, and wait for a review. */
         RECORDED,
-        /** All runs but the further bridges, which wait for the opening. */
+        /** Everything runs except the additional bridges, which wait until the exchange is opened. */
         SERVING,
         DONE
     }
 
-    /** @param goal the first that needs this step. */
+    /** @param goal the earliest goal that needs this step. */
     private record Step(Goal goal, Runnable action)
     {
     }
@@ -62,8 +62,8 @@ public final class RestoreProcedure
     }
 
     /**
-     * Whether a journal lacks much of what even the backup has. It may be on its way from the first event, which takes
-     * time in proportion to the exchange's age.
+     * Whether a journal lacks many events that even the backup has. The bridge may be refilling it from the first
+     * event, which takes time in proportion to the exchange's age.
      */
     public static boolean isFarBehind(final long journaledSeq, final long sharedSeq)
     {
@@ -116,7 +116,10 @@ public final class RestoreProcedure
         machine.await(Milestone.NODES_RUN);
     }
 
-    /** Its copy is of the history that ends here, and is a source of the record. */
+    /**
+     * Sets the standby's copy aside. It belongs to the history that this restore abandons, and is a source for the
+     * record of lost changes.
+     */
     private void restoreStandby()
     {
         restore(Role.STANDBY, () ->
@@ -158,7 +161,10 @@ public final class RestoreProcedure
         machine.await(Milestone.GATEWAY_READY);
     }
 
-    /** Only the recorder has the record, which pauses balance.operations while corrections are open. */
+    /**
+     * The other bridges wait until the exchange is open. They lack the record of lost changes, which makes the
+     * recording bridge pause balance.operations while corrections are open.
+     */
     private void restoreOtherBridge()
     {
         if (!machine.isRecorder())

@@ -32,7 +32,10 @@ public interface RestoreSupervisor
 
     void stop(Role role);
 
-    /** If the old nodes still run, waits until the journal has all their events, so that the record lacks none. */
+    /**
+     * If the old nodes still run, waits until the journal has all their events, so that the record of lost changes is
+     * complete.
+     */
     void completeJournal();
 
     void installNodes();

@@ -46,7 +46,10 @@ final class RestoreWaiter
         return claimants().mapToLong(field).max().orElse(-1);
     }
 
-    /** Only restored nodes can elect a leader with this id, so its claim holds unless a majority follows another. */
+    /**
+     * Whether the restored nodes have a leader. Only they can elect a leader with this restore id, so a node's claim to
+     * lead is trusted unless a majority follows another node.
+     */
     boolean isRunning(final String id)
     {
         return claimants().anyMatch((node) -> id.equals(node.raft().restoreId()));
@@ -67,7 +70,10 @@ final class RestoreWaiter
         return NodeStatus.leadership(poll(Role.NODE).map(SystemStatus.Entry::node).toList());
     }
 
-    /** Once the restored nodes run, a process that answers has been started again, and a late host must not wait. */
+    /**
+     * Waits until these roles have stopped. The wait also ends once the restored nodes run: a process that answers then
+     * has been restarted, and a late host must not wait for it.
+     */
     void awaitStopped(final String id, final Role... roles)
     {
         await(() -> isRunning(id) ? "" : hostsOf(poll(roles).filter((entry) -> !ClusterPoller.isDown(entry))));

@@ -64,7 +64,7 @@ final class RoleSettings
         final int index = cluster.hosts(role).indexOf(host);
         final Map<String, String> values =
             RoleDescription.settings(new HostPlacement(cluster, host), role.process, index);
-        // The firewall must know every port.
+        // Use fixed reply ports, because the firewall must know every port.
         values.put("reply.ports", ReplyPorts.STANDARD.toString());
         if (!cluster.tunnels().isEmpty())
         {
@@ -118,7 +118,8 @@ final class RoleSettings
         }
         if (overrides.containsKey("http.max.connections"))
         {
-            // Beside a lower limit of the operator's, so many WebSockets could lock HTTP clients out.
+            // Drop the tuned WebSocket limit. If the operator's connection limit is lower, that many WebSockets could
+            // lock HTTP clients out.
             values.remove("websocket.max.connections");
         }
         if (overrides.containsKey("http.tls.certificate.file"))

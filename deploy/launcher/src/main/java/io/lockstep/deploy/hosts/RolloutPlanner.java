@@ -21,10 +21,10 @@ final class RolloutPlanner
     private final ClusterHealth health;
 
     /**
-     * The hosts to change, in three phases. Only those in turn have processes that serve.
+     * The hosts to change, in three phases. Only the hosts of the second phase have processes that are serving.
      *
      * @param first nodes that the quorum lacks. They start without a check.
-     * @param inTurn each needs the quorum before, and must be ready before the next.
+     * @param inTurn changed one at a time. Each needs a quorum beforehand, and must be ready before the next begins.
      * @param last new hosts, which the others' firewalls admit by then.
      * @param incoming nodes at a new address. They cannot be ready before their peers are changed.
      */
@@ -96,7 +96,7 @@ final class RolloutPlanner
             .thenComparing((state) -> !hasFault(state))).toList();
     }
 
-    /** A host with several roles goes with the first. */
+    /** A host with several roles is ranked by its first role. */
     private int rank(final HostState state)
     {
         return cluster.roles(state.host()).stream().mapToInt(UPGRADE_ORDER::indexOf).min().orElseThrow();
@@ -128,7 +128,10 @@ final class RolloutPlanner
             states.stream().anyMatch((state) -> isNode(state) && Stage.NEW == state.stage());
     }
 
-    /** Silence does not show that there was no genesis, because a firewall may drop this machine's requests. */
+    /**
+     * Whether a running node may be serving although it does not answer. A firewall may drop this machine's requests,
+     * so silence does not prove that there was no genesis.
+     */
     private boolean mayServeUnseen(final HostState state)
     {
         return state.runsNode() && Stage.NEW != state.stage() &&
@@ -146,7 +149,10 @@ final class RolloutPlanner
         return cluster.hosts(Role.NODE).contains(state.host());
     }
 
-    /** Of a node's host, only the node counts, because it must not restart unchecked while it serves. */
+    /**
+     * On a node's host, only a fault of the node counts. Another process's fault must not let a serving node restart
+     * without the quorum check.
+     */
     private boolean hasFault(final HostState state)
     {
         return health.has(isNode(state) ? nodeOn(state.host()) : (fault) -> fault.host().equals(state.host()));

@@ -27,8 +27,9 @@ final class SealingKeys
     }
 
     /**
-     * No entry of the host is lost, because it may be the only copy. A host with such an entry also keeps its order,
-     * so that it does not go back to sealing with a key that it has retired.
+     * Keeps every entry of the host, because it may be the only copy of that key. If the host has an entry that the
+     * bundle lacks, the host's order is kept too, so that it does not go back to sealing with a key that it has
+     * retired.
      */
     static List<String> merge(final List<String> ofHost, final List<String> ofBundle)
     {

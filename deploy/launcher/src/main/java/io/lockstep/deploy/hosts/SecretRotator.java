@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class SecretRotator
 {
-    /** Stands for the key with which the gateways seal the API keys. */
+    /** The name by which a request selects the key with which the gateways seal the API keys. */
     private static final String SEALING = "sealing";
     private static final String WIREGUARD = ClusterDescription.WIREGUARD;
     private static final String GATEWAY = Role.GATEWAY.word();
@@ -93,7 +93,8 @@ public final class SecretRotator
     {
         this.importWaitMs = importWaitMs;
         instance = new Instance(dir);
-        // The keys are copied to a prepared site, which would go on writing this round over later ones.
+        // Keep the state outside the keys folder. That folder is copied to a prepared site, which would keep writing
+        // this round over later ones.
         stateFile = instance.dir().resolve("rotation.properties");
     }
 
@@ -350,7 +351,8 @@ public final class SecretRotator
         final String gateways = state.get(OLD + GATEWAY);
         if (null != gateways && entries.contains(DERIVED_SEALING_KEY) && !entries.contains(gateways))
         {
-            // The derived key would change with the gateway's secret.
+            // Store the gateway's old secret as an explicit entry, because the derived sealing key changes with that
+            // secret.
             entries.add(entries.indexOf(DERIVED_SEALING_KEY), gateways);
         }
         final String next = state.get(NEW + SEALING);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Words an error in a role's settings so that it names their source: an option, or a line of the description.
+ * Formats an error in a role's settings so that it names their source: an option, or a line of the description.
  *
  * @param overrides the role's settings, from both sources.
  * @param stored those of the file.

@@ -58,7 +58,10 @@ final class SettingsCheck
         }
     }
 
-    /** Rules over several keys apply when the configuration is built. That also reads the stand-ins, in vain. */
+    /**
+     * Checks the rules over several keys, by building the configuration. Building it also tries to read the stand-in
+     * files, which fails.
+     */
     private static void requireConsistent(final Class<?> configuration, final Properties properties)
         throws ReflectiveOperationException
     {
@@ -93,7 +96,10 @@ final class SettingsCheck
             (error.contains(standIn) || standIn.equals(properties.getProperty(error.split(":", 2)[0])));
     }
 
-    /** The process's own advice is its --help, which here would be that of cluster init. */
+    /**
+     * Points to the manual instead. The process's error refers to --help, which here would show the help of cluster
+     * init.
+     */
     private static String withManual(final String error)
     {
         return error.replace("see --help for the valid keys", "see " + MANUAL + " for the valid keys")

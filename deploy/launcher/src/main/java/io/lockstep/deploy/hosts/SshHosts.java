@@ -33,7 +33,7 @@ final class SshHosts implements RemoteHosts
     /** The bundle takes standard input, so sudo cannot ask for a password. */
     private static final String AS_ROOT =
         "if [ \"$(id -u)\" = 0 ]; then exec sh -ec \"$0\"; else exec sudo -n sh -ec \"$0\"; fi";
-    /** It sets the survey's lines apart from what a login prints. */
+    /** A prefix that distinguishes the survey's lines from anything that the login prints. */
     private static final String TAG = "lockstep-survey";
     private static final String SURVEY = """
         PATH="$PATH:/usr/sbin:/sbin"
@@ -46,7 +46,7 @@ final class SshHosts implements RemoteHosts
         for file in %s; do [ ! -f $file ] || say text $file "$(base64 -w 0 < $file)"; done
         for role in %s; do ! systemctl is-active -q lockstep-$role || say running $role -; done
         """;
-    /** The lock makes a repetition wait for a run that has outlived its connection. */
+    /** The lock makes a rerun wait for an earlier run that has outlived its ssh connection. */
     private static final String RUN = """
         bundle=$(mktemp)
         trap "rm -f $bundle" EXIT

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class StaffKeyRotator
 {
     static final List<String> NAMES = List.of("api-admin", "api-cashier");
-    /** The key of the state that holds another address than the first gateway's. */
+    /** The state key for a gateway URL that overrides the first gateway's address. */
     static final String URL = "url";
 
     private static final String NO_ACCOUNT = "0";

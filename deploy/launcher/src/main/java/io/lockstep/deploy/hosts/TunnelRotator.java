@@ -45,7 +45,7 @@ final class TunnelRotator
             }
             else
             {
-                // The bundles of this round tell the hosts.
+                // The hosts learn the new key from this round's bundles.
                 tunnel.replaceKey(peer, left.get(peer));
             }
             rotator.completeTunnelKey(peer);
@@ -76,7 +76,8 @@ final class TunnelRotator
         final List<String> nodes = cluster.hosts(Role.NODE);
         final WireGuard.Peer changed = new WireGuard.Peer(WireGuard.publicKey(key), cluster.clusterAddress(host));
         hosts.reloadTunnel(host, tunnel.configuration(host), null);
-        // The host serves again as soon as the leader knows its key. Two hosts without a node may have no route.
+        // Update the leader first, because the host serves again as soon as the leader knows its key. Await a handshake
+        // only if one side is a node, because two hosts without a node may have no route to each other.
         cluster.hosts().stream().filter((peer) -> !peer.equals(host))
             .sorted(Comparator.comparing((peer) -> !peer.equals(leader)))
             .forEach((peer) -> hosts.reloadTunnel(

@@ -86,7 +86,7 @@ final class UpkeepInstaller
         final boolean hasNodeChanged =
             install(Role.NODE.unit(), archive.map((folder) -> "ReadWritePaths=-" + folder), report);
         final boolean hasBackupChanged = install("lockstep-backup.service", backup, report);
-        // Also without a change, because an earlier run may have been interrupted here.
+        // Reload even without a change, because an earlier run may have been interrupted before its reload.
         if (hasNodeChanged || hasBackupChanged || archive.isPresent() || backup.isPresent())
         {
             system.require("systemctl", "daemon-reload");

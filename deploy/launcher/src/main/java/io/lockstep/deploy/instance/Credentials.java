@@ -45,7 +45,7 @@ public final class Credentials
         FEED,
         new Principal("admin", "ADMIN,CASHIER", ""),
         CASHIER);
-    /** A local instance uses the administrator's key instead. */
+    /** The principals that only a production exchange has. A local instance uses the administrator's key instead. */
     private static final List<Principal> PRODUCTION = List.of(STANDBY);
     private static final List<Principal> EXAMPLES = List.of(
         new Principal("trader-1001", "TRADER", "1001"),

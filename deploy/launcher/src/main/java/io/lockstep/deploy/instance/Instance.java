@@ -288,7 +288,10 @@ public final class Instance
         return dir.resolve("keys").resolve("fix").resolve("ca.pem");
     }
 
-    /** Whether the gateway allows bad days. It is no saved setting, so that no copy of those carries it along. */
+    /**
+     * Whether the gateway allows fault injection with the bad-day command. This is a marker file and not a saved
+     * setting, so that copying the settings does not enable it elsewhere.
+     */
     public boolean isForTesting()
     {
         return Files.exists(dir.resolve(TESTING_MARKER));
@@ -359,7 +362,8 @@ public final class Instance
         final SetUpDefaults defaults = defaults();
         if (!isOn && exists())
         {
-            // An earlier release's marker is the only record of the part's defaults.
+            // Save the defaults first: in an instance of an earlier release, the marker that is about to be deleted is
+            // their only record.
             save(settings(), defaults);
         }
         setMarker(marker, isOn, DefaultsMarkers.content(marker, defaults));

@@ -115,7 +115,10 @@ public record PortLayout(
         return 1 == number ? gateway : market() + number - 1;
     }
 
-    /** The first FIX port of a gateway, counted from 1. Beside the default HTTP port it is Binance's. */
+    /**
+     * The first FIX port of a gateway, counted from 1. If the gateway has the default HTTP port, the ports start at
+     * Binance's FIX port.
+     */
     public int fixOrderEntry(final int number)
     {
         return (defaults().gateway == gateway ? Placement.FIX_PORT : gateway + SPAN) + 3 * (number - 1);

@@ -33,7 +33,7 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
         ChangedDefault.keys().stream().collect(Collectors.toMap((change) -> change, ChangedDefault::oldValue)),
         false);
 
-    /** The values that an exchange with a past keeps when it is given another release. */
+    /** The values that an exchange which has already run keeps when it gets the defaults of another release. */
     private static final Map<ChangedDefault, String> REASONS_TO_KEEP = Map.of(
         EXECUTION_IDS, "a switch renumbers all past reports",
         CQL_LAYOUT, "a switch stops tables, and takes the steps of docs/operating/stores.md#layouts");
@@ -96,7 +96,7 @@ public record SetUpDefaults(Defaults release, Map<ChangedDefault, String> kept, 
         return new SetUpDefaults(release, kept, true);
     }
 
-    /** The defaults of an exchange that has a past, after it is given a release. */
+    /** The defaults of an exchange that has already run, after it is switched to those of the named release. */
     public SetUpDefaults changedTo(final Defaults named)
     {
         if (named == release && REASONS_TO_KEEP.keySet().containsAll(kept.keySet()))

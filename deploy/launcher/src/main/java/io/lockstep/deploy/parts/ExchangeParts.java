@@ -70,7 +70,9 @@ public final class ExchangeParts
             () -> prepareNode(node, hasStores));
     }
 
-    /** After the short warm-up of earlier defaults, early compilation would slow the first seconds of a light load. */
+    /**
+     * Earlier defaults have a short warm-up. With them, early compilation would slow the first seconds of a light load.
+     */
     private JvmCommandBuilder withoutStores(final JvmCommandBuilder java)
     {
         return instance.defaults().release().compareTo(Defaults.V0_8) >= 0 ?

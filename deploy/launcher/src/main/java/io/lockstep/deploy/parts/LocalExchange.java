@@ -170,7 +170,7 @@ public final class LocalExchange
         }
         if (isOn)
         {
-            // Before a running gateway is stopped for a start that would fail.
+            // Check the ports first, so that a running gateway is not stopped for a restart that would fail.
             instance.gatewayNames().stream()
                 .flatMap((name) -> instance.settings().ports().fix(Instance.gatewayNumber(name)).stream())
                 .filter((port) -> !Ports.isFree(port)).findFirst().ifPresent((port) ->
@@ -447,7 +447,10 @@ public final class LocalExchange
         return spec;
     }
 
-    /** As in {@code SystemStatus}, a crashed bridge counts by its pid file, and one that was left out has none. */
+    /**
+     * Lists the bridge if it has a pid file, as {@code SystemStatus} does. A crashed bridge still has that file, and a
+     * bridge that was never started has none.
+     */
     private void listOptionalProcesses(final boolean isStartingBridge)
     {
         ExchangeParts.writeOptionalProcesses(

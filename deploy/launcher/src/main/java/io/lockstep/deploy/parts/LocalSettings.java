@@ -35,7 +35,7 @@ record LocalSettings(InstanceSettings settings, SmallMachineOverlay overlay)
         }
         if (overlay.isSetByOperator(role, "cql.contact") || overlay.isSetByOperator(role, "cql.datacenter"))
         {
-            // The keyspace's definition names the embedded store's data centre.
+            // Drop the keyspace's definition, because it names the embedded store's data centre.
             values.keySet().removeIf((key) -> key.startsWith("cql.keyspace."));
         }
         values.putAll(instance.defaults().settingsOf(role.word(), instance.hasFix()));

@@ -59,7 +59,8 @@ public record SmallMachineOverlay(Instance instance, boolean hasStores, int core
             values.put("datagram.bytes", "8192");
             if (!hasStores && !options.isLowLatency() && instance.defaults().release().compareTo(Defaults.V0_8) >= 0)
             {
-                // The nodes start together, so each gets a fraction of a core. Earlier defaults keep their quick start.
+                // Allow a longer warm-up, because the nodes start together and each gets a fraction of a core. Earlier
+                // defaults keep their quick start.
                 values.put("warm.up.ms", "8000");
             }
             if (hasStores && cores <= JvmCommandBuilder.FEW_CORES && !options.isLowLatency())

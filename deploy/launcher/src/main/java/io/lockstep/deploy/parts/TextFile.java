@@ -40,7 +40,8 @@ public final class TextFile
         }
         final var decoded = io.lockstep.settings.TextFile.decode(own.toString(), overrides);
         final String ownText = decoded.text();
-        // UTF-16 cannot follow ASCII. Other bytes stay, so that the process names a line in an unknown encoding.
+        // Convert UTF-16 to UTF-8, because it cannot be appended to ASCII. Other bytes are kept, so that the process
+        // can report a line in an unknown encoding.
         final byte[] appended =
             StandardCharsets.UTF_8 == decoded.charset() ? overrides : ownText.getBytes(StandardCharsets.UTF_8);
         write(file, PropertiesParser.without(

@@ -11,7 +11,7 @@ public interface Readiness
      */
     String reasonNotReady();
 
-    /** Whether only an operator can end this reason, so that waiting is pointless. */
+    /** Whether only an operator can remove this cause, so that waiting is pointless. */
     default boolean isFinal(final String reason)
     {
         return false;

@@ -14,7 +14,7 @@ public final class JournalFiles
         return name.startsWith("generation-");
     }
 
-    /** Whether a restore sets the entry aside, because it describes the lost history. */
+    /** Whether a restore sets the entry aside, because it belongs to the history that the restore abandons. */
     public static boolean isOfHistory(final String name)
     {
         return isGeneration(name) || HistoryMark.BRIDGE_FILE.equals(name) || "kafka-topics.properties".equals(name);

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Replaces the content of a node's data directory with a prepared backup. The copy is complete and checked before the
- * old content moves. From then on the node refuses to start until the last step, and a repeated call resumes.
+ * old content is moved away. From then until the last step, the node refuses to start, and calling again resumes the
+ * installation.
  */
 public final class NodeInstaller
 {

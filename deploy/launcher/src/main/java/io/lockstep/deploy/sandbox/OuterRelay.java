@@ -37,7 +37,7 @@ final class OuterRelay
         {
             throw new IllegalStateException("process " + arguments[3] + " has no network namespace of its own");
         }
-        // While the namespace is open, the kernel cannot give its number to another sandbox.
+        // Keep the namespace open, so that the kernel cannot reuse its number for another sandbox.
         final FileChannel pin = FileChannel.open(link);
         try (pin; ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX))
         {

@@ -40,7 +40,7 @@ final class Relays
                 }
                 catch (final Exception ex)
                 {
-                    // Usually the limit of open files, which passes when connections close.
+                    // Usually the limit of open files was reached. That resolves itself when connections close.
                     Await.pause();
                 }
             }

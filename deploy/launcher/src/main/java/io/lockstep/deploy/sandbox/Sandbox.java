@@ -15,7 +15,7 @@ import java.util.UUID;
 public final class Sandbox
 {
     private static final List<String> AS_ROOT = List.of("unshare", "--net", "--mount");
-    /** The user keeps the id, and the inner relay keeps the capabilities to mount and to bind port 443. */
+    /** The user keeps their own user id, and the inner relay keeps the capabilities to mount and to bind port 443. */
     private static final List<String> AS_USER =
         List.of("unshare", "--net", "--mount", "--user", "--map-current-user", "--keep-caps");
 
@@ -49,7 +49,7 @@ public final class Sandbox
         }
         try
         {
-            // First, because a container needs these files even where the kernel forbids us namespaces.
+            // Write the files first, because a bot in a container needs them even if the kernel forbids namespaces.
             files.update();
             final boolean isPrivileged = namespaceError(AS_ROOT).isEmpty();
             if (!isPrivileged)
@@ -116,7 +116,7 @@ public final class Sandbox
     {
         final ProcessBuilder builder = new ProcessBuilder("setsid").redirectError(Redirect.INHERIT);
         builder.command().addAll(command);
-        // These are meant for the bot.
+        // The relays must not inherit these variables, which are meant for the bot.
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         return builder;
     }

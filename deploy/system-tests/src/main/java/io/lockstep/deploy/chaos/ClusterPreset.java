@@ -41,7 +41,7 @@ final class ClusterPreset extends Preset
             ChaosFault.FEED_KILLED, ChaosFault.BOTH_FEEDS_KILLED, ChaosFault.CONNECTIONS_CUT);
     }
 
-    /** A long run with power cuts is followed by their control. */
+    /** After a long run with power cuts, also runs the control experiment, in which the nodes do not fsync. */
     @Override
     int runIsolated(final List<String> arguments)
     {
@@ -67,10 +67,10 @@ final class ClusterPreset extends Preset
     @Override
     Scenario scenario(final Instance instance, final LocalExchange exchange, final String reasonNotIsolated)
     {
-        // The published fail-over times come from this preset, so its nodes have an installation's datagrams.
+        // The published fail-over times come from this preset, so its nodes use an installation's datagram size.
         instance.setOverlay(false);
-        // Disk faults spend their time on starts of nodes, and do not measure the first orders after one.
-        // Cold nodes are also the easiest to overload.
+        // Skip the JIT warm-up for disk faults and overload. Disk faults spend most of their time starting nodes, and
+        // do not measure the first orders after a start. Cold nodes are also the easiest to overload.
         final boolean hasQuickStarts = plan.numbers().keySet().stream()
             .allMatch((fault) -> DiskFaultExecutor.executes(fault) || ChaosFault.OVERLOAD == fault);
         final Runnable startNodes = () ->
@@ -96,7 +96,8 @@ final class ClusterPreset extends Preset
     private String nodeSettings(final boolean hasQuickStarts)
     {
         final StringBuilder settings = new StringBuilder();
-        // Each disk fault waits for a whole pass. An earlier release would reject the key.
+        // Speed up the scrub, because each disk fault waits for a whole scrub pass. Nodes of an earlier release would
+        // reject this key.
         if (plan.numbers().keySet().stream().anyMatch(DiskFaultExecutor::executes) &&
             null == ((ChaosOptions.Cluster)options.preset()).nodesFrom())
         {

@@ -8,14 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Judges an overload by counts alone, so that a busy machine raises no alarm. A light user's wait is the number of the
- * flood's orders that were in flight when it sent, and were answered before it. Not thread-safe.
+ * Evaluates an overload by counts and not by times, so that a busy machine causes no false alarm. A light user's wait
+ * is the number of flood orders that were in flight when the user sent an order, and were answered before that order.
+ * Not thread-safe.
  */
 final class FloodTally
 {
     static final int MAX_IN_FLIGHT = 32_768;
 
-    /** Most of what the flooder may have in flight, and far more than the leader admits at once. */
+    /**
+     * The limit for a light user's wait. It is most of what the flooder may have in flight, and far more than the
+     * leader admits at once.
+     */
     private static final int MAX_WAIT_ORDERS = MAX_IN_FLIGHT / 4 * 3;
 
     private final Map<RejectCode, Long> wrongRejects = new EnumMap<>(RejectCode.class);

@@ -79,7 +79,7 @@ final class MarketWorkload implements Workload
         return new ReplicatedStores(brokers, cqlNodes, failovers, sampler);
     }
 
-    /** The injectors of this workload watch the stores instead. */
+    /** There are no meters, because this workload's fault injectors watch the stores' progress instead. */
     @Override
     public Map<String, ResponseMeter> meters()
     {

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class OrderFlooder implements AutoCloseable
 {
-    /** So many that no account's order window holds the flood back. */
+    /** Enough accounts that the client's per-account limit of orders in flight does not slow the flood. */
     private static final int ACCOUNTS = 512;
     private static final long FIRST_ACCOUNT_ID = 500_000;
     private static final int INSTRUMENT = new Markets(0).own(0);

@@ -15,7 +15,10 @@ import java.util.Random;
 final class OrderWorkload implements Workload
 {
     private static final int COMMANDS_PER_SECOND = 400;
-    /** With a gateway, the stores and eight hosts share the cores. This rate still resolves a wait to 25 ms. */
+    /**
+     * A lower rate, because the gateway, the stores and eight hosts share the cores. It still measures a wait to within
+     * 25 ms.
+     */
     private static final int COMMANDS_PER_SECOND_WITH_GATEWAY = 40;
 
     private final Topology topology;
@@ -89,7 +92,8 @@ final class OrderWorkload implements Workload
     {
         traffic.finish();
         progress.say(traffic.batchCount() + " messages were batches");
-        // Only the installed topology, which has the gateway, may run a release without batches.
+        // Require batches, except with a gateway: only the installed topology has one, and it may run a release without
+        // batches.
         if (!usesGateway && 0 == traffic.batchCount())
         {
             throw new IllegalStateException("no message was a batch, so the faults have not tested batches");

@@ -28,7 +28,10 @@ final class PowerCutControl implements Workload, FaultInjector
     /** Short, because the kernel writes dirty pages back after a few seconds even without fsync. */
     private static final int LEAST_TRAFFIC_MS = 4_000;
     private static final long BACK_WITHIN_MS = TimeUnit.MINUTES.toMillis(5);
-    /** Nodes that know of their loss wait for a restore, unless a peer has the entries. */
+    /**
+     * Nodes that detect their loss wait for a restore, unless a peer has the entries. This is the time allowed for
+     * repair from a peer.
+     */
     private static final long REPAIRED_WITHIN_MS = 20_000;
     /** On a busy machine a timeout may abort the first start; a second failure means that the files are unreadable. */
     private static final int STARTS = 2;
@@ -76,7 +79,7 @@ final class PowerCutControl implements Workload, FaultInjector
     {
         RecoveryMonitor.pause(LEAST_TRAFFIC_MS + random.nextInt(LEAST_TRAFFIC_MS));
         topology.cutPower(Topology.NODES);
-        // A resend would restore a lost command.
+        // Stop the clients now, because a resend would apply a lost command again and hide the loss.
         orders.close();
         topology.restorePower();
         journal.onRecovered(ChaosFault.POWER_CUT);

@@ -69,7 +69,8 @@ final class ReplicaChecker
             histories.forEach(CommandHistory::forgetRecords);
             if (readers.containsKey(node))
             {
-                // A fault of this round may have cost the node events that an earlier round has read.
+                // Read from the first event again, because a fault in this round may have destroyed events that an
+                // earlier round checked.
                 ends.add(new NodeEventReader(topology.endpoints(), List.of(node)).read(eventSeq, (event) -> {}));
             }
             ends.add(readers.computeIfAbsent(node, (id) -> new NodeEventReader(topology.endpoints(), List.of(id)))

@@ -69,7 +69,7 @@ final class SitePreset extends Preset
             site.rounds(), () -> new SiteFaultInjector(topology, orders, journal, site.blindMs())), List.of(), "");
     }
 
-    /** The sites are instances of their own. */
+    /** Each site is a separate instance. */
     private Scenario payouts(final Instance instance, final LocalExchange exchange, final String reasonNotIsolated)
     {
         final SiteOperator sites = new SiteOperator(

@@ -84,7 +84,8 @@ final class ClientPool implements AutoCloseable
             final Map<Protocol, Transport> transports = new HashMap<>(Map.of(
                 Protocol.HTTP, gateways.get(home - 1), Protocol.WEBSOCKET, sockets.get(i), Protocol.SBE, sbe,
                 Protocol.KAFKA, kafka));
-            // These are the last idle client, and clients of both gateways and both client order id rules.
+            // Every fifth client also uses FIX. That includes the last idle client, and covers both gateways and both
+            // client order id rules.
             if (1 == i % 5)
             {
                 fixClients.put(i, new FixTransport(endpoints, accountId, keys.get(accountId), history, hasReplays));

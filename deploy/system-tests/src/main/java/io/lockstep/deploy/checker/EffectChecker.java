@@ -38,7 +38,8 @@ final class EffectChecker
     {
         this.ledger = ledger;
         this.findings = findings;
-        // An operator's fault may run the smoke test, which checks its own trade.
+        // Ignore the smoke test's accounts. A fault that simulates an operator may run the smoke test, which checks its
+        // own trade.
         ledger.effects().stream().filter((effect) -> !SmokeScenario.uses(effect.action().accountId()))
             .forEach((effect) -> dossier(effect.action()).effects().add(effect));
         for (final Attempt attempt : attempts)

@@ -36,7 +36,7 @@ final class FeedChecker
         int cursor = 0;
         for (final BookState state : seen)
         {
-            // An order may expire after the events were read.
+            // Ignore later states, because an order may expire after the events were read.
             if (state.timeNs() > states.get(states.size() - 1).timeNs())
             {
                 break;

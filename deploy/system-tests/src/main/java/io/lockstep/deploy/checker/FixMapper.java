@@ -105,7 +105,10 @@ final class FixMapper
             FixClientCodec.epochMs(reply.get(60)), 1, List.of(report.facts()), null, List.of());
     }
 
-    /** FIX 4.4 has no filled quote amount. Here it is whole and small, so AvgPx gives it exactly. */
+    /**
+     * FIX 4.4 has no field for the filled quote amount. In these runs that amount is a small integer, so AvgPx times
+     * CumQty gives it exactly.
+     */
     static StreamRecording.Report report(final FixReply reply)
     {
         final long filledQuote =

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Makes and revokes API keys at two gateways in turn, on its own thread, and checks what both make of each key. A
- * gateway that is down or answers 503 accepts nothing, so revoked keys are tried again until the run ends.
+ * Creates and revokes API keys alternately at two gateways, on its own thread, and checks whether both accept or reject
+ * each key. A gateway that is down or answers 503 accepts nothing, so revoked keys are tried again until the run ends.
  */
 final class KeyRevoker implements AutoCloseable
 {
@@ -71,7 +71,8 @@ final class KeyRevoker implements AutoCloseable
             }
             if (!revoked.isEmpty())
             {
-                // A gateway that has just been restarted missed the latest revocations.
+                // Retry a recently revoked key, because a gateway that has just restarted missed the latest
+                // revocations.
                 final ApiKey key = revoked.get(Math.max(0, revoked.size() - 1 - round % 8));
                 gateways.forEach((gateway) -> requireRefused(gateway, key));
             }

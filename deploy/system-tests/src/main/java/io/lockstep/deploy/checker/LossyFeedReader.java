@@ -34,9 +34,15 @@ import java.util.Random;
 final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
 {
     private static final double INCREMENT_LOSS = 0.03;
-    /** Without retransmission, a higher rate would let no long snapshot through. */
+    /**
+     * The loss rate on the snapshot stream. Without retransmission, no long snapshot would arrive complete at a higher
+     * rate.
+     */
     private static final double SNAPSHOT_LOSS = 0.002;
-    /** Random loss rarely hits a packet in both feeds, so a short run might see no recovery without such outages. */
+    /**
+     * The length of a simulated outage. Random loss rarely hits the same packet in both feeds, so without outages a
+     * short run might see no recovery.
+     */
     private static final int OUTAGE_DATAGRAMS = 40;
     private static final int OUTAGE_PERIOD_DATAGRAMS = 400;
     private static final int SNAPSHOT_STREAM_ID = 202;
@@ -144,7 +150,7 @@ final class LossyFeedReader implements Agent, FeedListener, AutoCloseable
     @Override
     public void onCommandEnd(final long sequence)
     {
-        // A snapshot changes every book, and no command of the run does.
+        // Detect a recovery: a snapshot changes every book at once, which no command of the run does.
         if (!states.isEmpty() && changedBookCount == digests.size())
         {
             history.tally().add(RunCounters.Note.FEED_RECOVERIES, 1);

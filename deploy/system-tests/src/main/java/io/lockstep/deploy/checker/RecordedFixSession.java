@@ -60,7 +60,8 @@ final class RecordedFixSession
                 Stream.ofNullable(lastExecId).map((id) -> "8014=" + id).toArray(String[]::new));
             if (isResumed)
             {
-                // A replayed report must not pass for the answer to a retry. The answer to this follows the replay.
+                // Wait for the end of the replay, so that a replayed report is not mistaken for the answer to a retry.
+                // The answer to this mass status request follows the replay.
                 connection.send("AF", List.of("584=replayed", "585=7"));
                 if (!Await.until(Transport.TIMEOUT_MS, () -> isLoggedOn || isBroken))
                 {

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A TRADER's Java client that follows the reports of all clients' accounts, on a thread of its own. A restless one also
- * restarts from its last numbers, pauses until its session has timed out, and asks for snapshots.
+ * A Java client with the TRADER role that follows the reports of all clients' accounts, on its own thread. In restless
+ * mode it also restarts from its last numbers, pauses until its session has timed out, and asks for snapshots.
  */
 final class ReportFollower extends NoOpListener implements AutoCloseable
 {

@@ -99,7 +99,8 @@ final class RunCounters
         // cluster of an earlier release rejects.
         return Stream.concat(missingRequests().stream(), Stream.of(Note.values())
             .filter((note) -> Note.UNKNOWN_OUTCOMES != note && Note.SBE_BATCHES != note)
-            // These depend on the faults and on the release. The follower fails by itself if it sees too little.
+            // The counters from RESUMED_FIX_SESSIONS on are not required, because they depend on the faults and on the
+            // release. The report follower has its own check for seeing too little.
             .filter((note) -> note.compareTo(Note.RESUMED_FIX_SESSIONS) < 0)
             .filter((note) -> hasStalled || Note.SBE_RESENDS != note)
             .filter((note) -> 0 == sum(note)).map(RunCounters::name)).toList();

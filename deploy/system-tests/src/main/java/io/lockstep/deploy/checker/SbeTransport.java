@@ -190,7 +190,7 @@ final class SbeTransport implements Transport, AutoCloseable
             final List<OrderSnapshot> orders = new ArrayList<>();
             for (final QuoteReportDecoder.LevelsDecoder level : report.levels())
             {
-                // The clients' quotes never cross or trade. So only a copy may find a level empty.
+                // The clients' quotes never cross or trade, so only the reply to a duplicate may have an empty level.
                 if (!isDuplicate || ExchangeClient.NULL_ID != level.orderId())
                 {
                     orders.add(new OrderSnapshot(

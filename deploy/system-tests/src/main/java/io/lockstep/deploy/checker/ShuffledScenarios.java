@@ -190,8 +190,8 @@ final class ShuffledScenarios
         }
         if (trader.hasBinanceRule() && (RequestKind.REPLACE == kind || RequestKind.AMEND == kind))
         {
-            // For such a key the gateway replaces with two commands and renames with every amendment. Those effects are
-            // checked as CANCEL_THEN_PLACE and AMEND_AND_RENAME.
+            // With such a key, the gateway sends a replace as two commands, and changes the client order id with every
+            // amendment. So use SBE here. The gateway's effects are checked as CANCEL_THEN_PLACE and AMEND_AND_RENAME.
             trader.prefer(Protocol.SBE);
         }
         final int market = markets.shared();

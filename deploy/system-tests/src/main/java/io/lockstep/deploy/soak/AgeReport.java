@@ -13,7 +13,10 @@ record AgeReport(Map<String, Usage> young, Map<String, Usage> old)
 {
     static final double MAX_RATIO = 1.3;
 
-    /** A copy begins at a segment of the log and at one of the events, however full those happen to be. */
+    /**
+     * Allows for segment granularity: a copy starts at a segment boundary of the log and of the events, however full
+     * those segments are.
+     */
     private static final long SLACK_BYTES = 128 << 20;
     private static final double MS_PER_S = 1e3;
     private static final double BYTES_PER_MB = 1 << 20;
@@ -28,7 +31,7 @@ record AgeReport(Map<String, Usage> young, Map<String, Usage> old)
         return lines;
     }
 
-    /** The operations that read too much more on the old exchange. */
+    /** The operations whose bytes read grow too much from the young exchange to the old one. */
     List<String> growing()
     {
         return young.keySet().stream().filter((operation) -> ratio(operation, Usage::readBytes) > MAX_RATIO &&

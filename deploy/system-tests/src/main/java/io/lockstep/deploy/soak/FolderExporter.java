@@ -48,7 +48,10 @@ final class FolderExporter implements AutoCloseable
         return text.toString();
     }
 
-    /** The program counts a file with hard links once, and not its holes. It complains of files that vanish. */
+    /**
+     * Uses du, which counts a hard-linked file once and ignores the holes of sparse files. Its errors about files that
+     * vanish are discarded.
+     */
     private static long usedBytes(final Path folder) throws IOException
     {
         if (null == folder || !Files.isDirectory(folder))

@@ -51,7 +51,7 @@ final class OperationRunner
         this.progress = progress;
         commands = new CommandRunner(instance.log("operations"), TIMEOUT_MS);
         backups = instance.dir().resolve(UpkeepRunner.BACKUPS);
-        // What the stores read depends on their compactions, and not on the operation.
+        // Exclude the stores, because their reads depend on their compactions and not on the operation.
         meter = new UsageMeter(() -> instance.processNames().stream()
             .filter((name) -> !Instance.STORES.contains(name))
             .flatMap((name) -> exchange.supervisor().livePid(name).stream().boxed()).toList());

@@ -22,7 +22,8 @@ final class SmallDisks implements AutoCloseable
         for (int node = 0; 0 != megabytes && node < instance.settings().ports().nodes().size(); node++)
         {
             final Path folder = instance.data(Instance.node(node));
-            // A folder that may create the cluster has a marker, which the mount would hide.
+            // The mount would hide the marker file that lets the folder create the cluster, so it is created again
+            // afterwards.
             final List<Path> markers = Files.exists(folder) ? UncheckedIo.list(folder) : List.of();
             UncheckedIo.run(() -> Files.createDirectories(folder));
             commands.run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m,mode=700", "tmpfs", folder.toString());

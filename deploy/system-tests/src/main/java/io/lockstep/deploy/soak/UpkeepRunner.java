@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Does once in each shortened day what the timers of an installed cluster do. Every third day has a fault too. */
+/** Runs the timer jobs of an installed cluster once in each simulated day. Every third day also has a fault. */
 final class UpkeepRunner extends StoppableLoop
 {
     static final String BACKUPS = "backups";

@@ -147,7 +147,8 @@ final class AdminClient
         }
         catch (final IllegalArgumentException ex)
         {
-            // Such as the error page of a proxy, which may have passed the request on.
+            // A response without JSON may be the error page of a proxy, which may have forwarded the request. The
+            // outcome is therefore unknown.
             throw unanswered(isChange, url + " answered with status " + response.status() + " and no JSON", null);
         }
         if (response.isOk())

@@ -24,7 +24,9 @@ final class AdminPrinter
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
     private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
-    /** The exit code and the notes on standard error say as much. */
+    /**
+     * Fields that are not printed, because the exit code and the notes on standard error carry the same information.
+     */
     private static final Set<String> OMITTED = Set.of("success", "message", "next", "incomplete", "warning");
 
     /** A longer requester is an API key. It is shown in the gateway's short form, which filters accept too. */
@@ -44,7 +46,10 @@ final class AdminPrinter
             .mapToObj((unit) -> String.format("\\u%04x", unit)).collect(Collectors.joining())));
     }
 
-    /** Escaping keeps the values, because a line break within a string is escaped already. */
+    /**
+     * Escapes each line of the JSON. That changes no value, because JSON has already escaped any line break within a
+     * string.
+     */
     void printJson(final Object value)
     {
         Json.write(value).lines().map(AdminPrinter::escape).forEach(out::println);

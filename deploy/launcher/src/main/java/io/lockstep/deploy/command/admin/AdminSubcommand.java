@@ -111,8 +111,9 @@ final class AdminSubcommand implements Callable<Integer>
     }
 
     /**
-     * The gateway's defaults decide whether staff keys require route signatures. The route keeps the released default,
-     * and a key that also trades must serve Binance's clients.
+     * Makes a new staff key require route signatures if the gateway is configured for strict staff keys. This is done
+     * here because the route itself keeps its released default. A key that also trades is left alone, because it must
+     * work with Binance's clients.
      */
     private Map<String, String> withKeyDefaults(final AdminClient client, final Map<String, String> parameters)
         throws AdminClient.Failure

@@ -7,7 +7,7 @@ import java.util.Locale;
 /** How much of an asset all accounts can hold together. The core keeps that total in one long of minor units. */
 record AssetCapacity(String code, int scale)
 {
-    /** Many coins have a larger supply. */
+    /** A capacity below this many coins gets a warning, because many coins have a larger supply. */
     private static final BigDecimal SMALL = BigDecimal.valueOf(1_000_000_000);
 
     void print(final PrintWriter err)

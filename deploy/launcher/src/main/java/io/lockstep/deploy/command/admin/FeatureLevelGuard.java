@@ -10,13 +10,16 @@ import io.lockstep.sbe.FeatureLevel;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Says which programs a feature level needs, and stops a raise that would make a node diverge. Stateless. */
+/**
+ * Reports which program releases a feature level needs, and rejects raising the level if a node would then diverge.
+ * Stateless.
+ */
 final class FeatureLevelGuard
 {
     /** The first release whose client knows every event of a level, by level. */
     private static final List<String> CONSUMERS =
         List.of("0.1.0", "0.3.0", "0.3.0", "0.3.0", "0.4.0", "0.4.0", "0.6.0", "0.6.0", "0.6.0", "0.6.0");
-    /** Nodes state their latest level from 0.7.0 on. */
+    /** The latest level assumed for a node that reports none. Nodes report it from release 0.7.0 on. */
     private static final int LATEST_OF_EARLIER_NODES = 7;
 
     private FeatureLevelGuard()

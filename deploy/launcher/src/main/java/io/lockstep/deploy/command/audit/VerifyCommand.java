@@ -78,7 +78,7 @@ public final class VerifyCommand extends InstanceCommand
         arguments.add(deployment.bridgeSettings().toString());
         final List<String> command = new ArrayList<>(
             ToolCommandFactory.settlement(SourceTree.find(), "io.lockstep.settlement.verify.Verify", arguments));
-        // A tool's default heap would take the memory of the host's services.
+        // Limit the heap, because a tool's default heap would take the memory of the host's services.
         command.add(1, "-Xmx" + System.getenv().getOrDefault("LOCKSTEP_VERIFY_HEAP", "4g"));
         return run(new ProcessBuilder(command));
     }

@@ -201,7 +201,8 @@ public final class PlayCommand extends BaseCommand implements Callable<Integer>
         }
         finally
         {
-            // A command that stops the replay needs the pid file to wait for this process to exit.
+            // Keep the pid file if another command stopped the replay. That command needs the file to wait for this
+            // process to exit.
             if (!replay.isStopped())
             {
                 pidFile.delete();

@@ -35,7 +35,8 @@ public final class RunCommand extends InstanceCommand
     public Integer call()
     {
         final Long scriptPid = Long.getLong(SCRIPT_PID);
-        // The script keeps the program's arguments, so further words stood before the delimiter.
+        // The script passes on none of the program's arguments, so any further word must have come before the --
+        // delimiter.
         if (null == scriptPid || command.size() > 1)
         {
             throw usageError("put -- before the command: run -- " + command.get(0));

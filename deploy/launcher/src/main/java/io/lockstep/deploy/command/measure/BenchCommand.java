@@ -243,7 +243,7 @@ public final class BenchCommand extends BaseCommand
             "exchange.")
     static final class Isolation extends PresetForwarder
     {
-        /** The released form of {@code load isolation}. */
+        /** Makes this command act as {@code load isolation}. Earlier releases have this spelling. */
         @Option(names = "--running", hidden = true)
         private boolean isOnRunning;
 

@@ -61,7 +61,7 @@ public final class BenchExchange
             System.err.println("starting a temporary exchange");
             instance.setOverlay(hasOverlay);
             final Set<String> processes = preparation.apply(exchange);
-            // Beside stores alone, the benchmark itself is the bridge.
+            // If no nodes are started, the benchmark itself acts as the bridge, so report the bridge's overrides.
             OverrideReporter.ofTemporaryExchange(
                 instance, processes.contains(Instance.node(0)) ? processes : List.of(Instance.BRIDGE))
                 .forEach(System.err::println);

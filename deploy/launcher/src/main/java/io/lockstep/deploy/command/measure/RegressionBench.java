@@ -47,9 +47,14 @@ final class RegressionBench implements Callable<Integer>
     }
 
     private static final int MIN_ROUNDS = 5;
-    /** A round of the core takes a second, so it can have many, and it needs them to show a loss of 10 %. */
+    /**
+     * Core rounds per requested round. The core needs many rounds to detect a slowdown of 10 %, and each takes only a
+     * second.
+     */
     private static final int CORE_ROUNDS_PER_ROUND = 5;
-    /** The rates of five rounds spread too far to show a loss of 10 %. */
+    /**
+     * Gateway rounds per requested round. With only five rounds, the rates vary too much to detect a slowdown of 10 %.
+     */
     private static final int GATEWAY_ROUNDS_PER_ROUND = 2;
     private static final int CLUSTER_SECONDS_PER_ROUND = 2;
 
@@ -99,7 +104,8 @@ final class RegressionBench implements Callable<Integer>
             throw new ParameterException(spec.commandLine(), "--rate: must be at least 1, not " + ordersPerSecond);
         }
         int worst = 0;
-        // A regression does not hide the later benchmarks, but a usage error would only repeat.
+        // Continue after a regression, so that the later benchmarks still run. Stop after a usage error, which would
+        // only repeat.
         for (int i = 0; i < parts.size() && worst < CommandLine.ExitCode.USAGE; i++)
         {
             worst = Math.max(worst, BenchCommand.run(command(parts.get(i), SourceTree.find())));

@@ -50,7 +50,7 @@ final class ClusterJoinCommand extends BaseCommand implements Runnable
     @Override
     public void run()
     {
-        // A wrong name is a usage error for every user.
+        // Skip the root check for a missing file, so that any user gets the usage error about the file's name.
         if (!Files.notExists(file))
         {
             requireRoot();
@@ -66,7 +66,8 @@ final class ClusterJoinCommand extends BaseCommand implements Runnable
         }
         final String notReady = joiner.join(mode());
         out.flush();
-        // It fails no join, because a peer's firewall may not know this host until that peer has its new bundle.
+        // A failed preflight is only a warning, because a peer's firewall may not admit this host until that peer has
+        // its new bundle.
         if (!passesPreflight(out))
         {
             out.println("warning: a check failed. Repeat it once all hosts have their bundles: lockstep preflight");

@@ -58,7 +58,7 @@ public final class HaltCommand extends InstanceCommand
         try
         {
             report(verdict.get(timeoutSeconds, TimeUnit.SECONDS), System.nanoTime() - beginNs);
-            // Only the way to the nodes records the user's name, so it gets a moment to finish.
+            // Only the direct path to the nodes records the user's name, so give that attempt a moment to finish.
             toNodes.join(GRACE_MS);
             return 0;
         }
@@ -74,7 +74,10 @@ public final class HaltCommand extends InstanceCommand
         }
     }
 
-    /** The losing thread is left to the exit of the process, because an interrupt breaks Aeron's own shutdown. */
+    /**
+     * Starts an attempt. The slower thread is never interrupted, because an interrupt breaks Aeron's shutdown. It ends
+     * when the process exits.
+     */
     private Thread start(final String name, final boolean hasKey, final Supplier<Attempt> way)
     {
         final Thread thread = Threads.daemon(name, hasKey ? () -> keepTrying(way) : () -> {});
@@ -82,7 +85,7 @@ public final class HaltCommand extends InstanceCommand
         return thread;
     }
 
-    /** A halt that arrives twice does no harm, so each way repeats it until either has an answer. */
+    /** A halt is idempotent, so both paths retry until one of them has an answer. */
     private void keepTrying(final Supplier<Attempt> way)
     {
         String lastProblem = "";
@@ -105,7 +108,10 @@ public final class HaltCommand extends InstanceCommand
         }
     }
 
-    /** An overloaded machine can time out any part of a client, and that must not end its way. */
+    /**
+     * On an overloaded machine any part of a client can time out. That fails one attempt, and must not end the retries
+     * on this path.
+     */
     private static Attempt attempt(final Supplier<Attempt> way)
     {
         try

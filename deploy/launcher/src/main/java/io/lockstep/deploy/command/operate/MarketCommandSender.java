@@ -17,8 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.ToLongFunction;
 
 /**
- * Sends a command about all markets by one of two ways: as an SBE message to the nodes, or to the gateway's route.
- * Each call is one attempt. Thread-safe.
+ * Sends a command that affects all markets over one of two paths: as an SBE message to the nodes, or as a request to
+ * the gateway. Each call is one attempt. Thread-safe.
  */
 final class MarketCommandSender
 {
@@ -35,9 +35,9 @@ final class MarketCommandSender
         APPLIED,
         /** There was nothing to change. */
         DUPLICATE,
-        /** The exchange itself said no, so the other way would too. */
+        /** The exchange itself rejected the command, so the other path would get the same result. */
         REJECTED,
-        /** This way did not take the command. */
+        /** The command could not be sent over this path. */
         NOT_SENT,
         /** The command may or may not have been applied. */
         UNKNOWN
@@ -62,7 +62,7 @@ final class MarketCommandSender
         {
             throw new CommandFailure("--reason must have at most " + MAX_REASON_BYTES + " bytes, not " + reasonBytes);
         }
-        // Fails at once for a directory without an exchange, which no retry would mend.
+        // Fail at once if the directory has no exchange, because retrying cannot help.
         if (deployment instanceof LocalDeployment local)
         {
             local.instance().settings();

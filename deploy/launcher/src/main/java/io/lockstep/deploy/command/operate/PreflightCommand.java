@@ -160,7 +160,8 @@ public final class PreflightCommand extends BaseCommand implements Callable<Inte
                 read(SERVICE_ENVIRONMENT).forEach((key, value) ->
                     builder.environment().put("" + key, value.toString().strip().replaceAll("^[\"']|[\"']$", "")));
             }
-            // An archive of the few classes that the check loads would displace the service's.
+            // Disable class-data sharing. An archive of the few classes that the check loads would replace the
+            // service's archive.
             builder.environment().remove("LOCKSTEP_CLASSES");
             if ("root".equals(System.getProperty("user.name")) && hasServiceUser())
             {

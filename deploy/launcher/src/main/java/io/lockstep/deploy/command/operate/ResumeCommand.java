@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code resume} command. Unlike {@code halt} it never has two copies under way, because a late one could undo the
- * next halt.
+ * The {@code resume} command. Unlike {@code halt}, it never has two copies in flight, because a late copy could undo
+ * the next halt.
  */
 @Command(
     name = "resume",

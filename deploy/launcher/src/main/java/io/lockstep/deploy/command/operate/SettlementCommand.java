@@ -179,7 +179,7 @@ public final class SettlementCommand extends BaseCommand
         require(!"reference".equals(tables.group), "--tables: reference is rewritten only with all other tables");
         final Bridge bridge = Bridge.of(option);
         final List<String> sinks = sinks(bridge, store, shard);
-        // A bridge that stands by would keep the request until it takes over.
+        // A standby bridge would keep the request until it takes over.
         final List<String> others = sinks.stream()
             .filter((sink) -> sinks.size() > 1 && State.STANDBY == bridge.stage(sink).state()).toList();
         require(others.size() < sinks.size(), "this bridge writes no shard; run this command on those that do");
@@ -228,7 +228,7 @@ public final class SettlementCommand extends BaseCommand
     {
         final Bridge bridge = Bridge.of(option);
         requireYes(confirmation, "drop the tables of " + bridge.name + " and rebuild them");
-        // The first shard drops the tables of all.
+        // Only the first shard gets the request, because it drops the tables of all shards.
         return order(bridge, List.of(CQL), "rebuild", "");
     }
 

@@ -95,7 +95,8 @@ public final class BackupCommand extends InstanceCommand
         final List<String> command =
             new ArrayList<>(ToolCommandFactory.node(SourceTree.find(), mainClass(), arguments));
         command.add(1, "-Xmx512m");
-        // The timer must be able to delete the backups in its folder.
+        // Write as the service user where needed, because the backup timer must be able to delete the backups in its
+        // folder.
         final Path written = RemoteBackups.isRemote(folder) ? Path.of(Placement.DATA) : folder;
         return HostDeployment.needsServiceUser(written) ? HostDeployment.asService(command) : command;
     }

@@ -25,7 +25,7 @@ public final class CloseCommand extends BaseCommand implements Callable<Integer>
     {
         if (cluster.hasReasonOfCorrection())
         {
-            // The core would end a restore's closure, without the checks of open.
+            // With such a reason, the core would end a restore's closure, bypassing the checks of the open command.
             throw usageError("--reason: must not begin with restore:");
         }
         try (BlockingClient client = cluster.connect())

@@ -115,7 +115,10 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
         return isPassed;
     }
 
-    /** Under a rule the drill's own keys would wait for a second person. No command lists the assets. */
+    /**
+     * Removes the approval rules, under which the drill's own commands would wait for a second approver. It tries every
+     * asset id, because no command lists the assets.
+     */
     private static void removeRules(final BlockingClient client, final RestoreToken token)
     {
         final long none = ExchangeCommands.NO_THRESHOLD;

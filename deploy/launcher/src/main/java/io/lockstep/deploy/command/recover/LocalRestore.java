@@ -111,19 +111,22 @@ public final class LocalRestore
         return exitCode;
     }
 
-    /** A script for an earlier release may waive corrections after the restore. */
+    /**
+     * Whether the restore applies the corrections itself. With earlier defaults it does not, because an operator's
+     * script for that release may waive corrections after the restore.
+     */
     private boolean appliesCorrections()
     {
         return instance.defaults().release().compareTo(Defaults.V0_8) >= 0;
     }
 
-    /** It has an empty file for each restored role. */
+    /** The folder with an empty marker file for each restored role. */
     private Path restoredRoles()
     {
         return instance.restoreMark().resolveSibling("restored");
     }
 
-    /** A resumed restore keeps its preparation, which some nodes may have already. */
+    /** A resumed restore reuses its prepared backup, because some nodes may have installed it already. */
     private PreparedBackup prepare(final Path backup, final LogPoint before)
     {
         if (PreparedBackup.isPrepared(backup))
@@ -197,7 +200,7 @@ public final class LocalRestore
         return new LinkedHashSet<>(instance.processNames().stream().filter(which).toList());
     }
 
-    /** The processes of {@code up}. While the mark exists, only a restore starts them. */
+    /** Controls the processes of {@code up}. While the restore mark file exists, only a restore may start them. */
     private final class InstanceSupervisor implements RestoreSupervisor
     {
         private final Set<String> nodes = processes((name) -> name.startsWith(Instance.NODE));
@@ -257,7 +260,10 @@ public final class LocalRestore
             }
         }
 
-        /** The mark comes second, so that a restore that is interrupted here completes the journal again. */
+        /**
+         * Writes the restore mark only after the wait, so that a restore that is interrupted here waits for the journal
+         * again.
+         */
         @Override
         public void completeJournal()
         {

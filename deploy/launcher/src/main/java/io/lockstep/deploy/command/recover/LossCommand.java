@@ -81,7 +81,10 @@ public final class LossCommand extends BaseCommand
         });
     }
 
-    /** A standby copies the events later than the log, so its log is replayed into a temporary folder. */
+    /**
+     * A standby's copy of the events lags its copy of the log, so its log is replayed into a temporary folder to
+     * regenerate them.
+     */
     static int runRecord(final Path bridge, final List<String> options, final List<Path> oldData)
     {
         requireOldData(oldData);

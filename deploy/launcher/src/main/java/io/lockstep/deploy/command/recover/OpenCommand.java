@@ -30,7 +30,10 @@ import java.util.concurrent.Callable;
 @RunsOnHost(role = Role.BRIDGE, reason = LossCommand.RECORD)
 public final class OpenCommand extends BaseCommand implements Callable<Integer>
 {
-    /** The new site cannot know whether the old one has lifted its fence since the copy's end. */
+    /**
+     * A warning for the operator. The new site cannot know whether the old site has lifted its payout fence since the
+     * standby's copy ended.
+     */
     static final String OLD_SITE = "if an old site still runs, cut it off from the payment systems: it can pay " +
         "unless it has the payout fence and no standby";
 
@@ -81,12 +84,14 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
         else if (!isForced && isPaused && !ClusterAccess.restoreId(status).isEmpty() &&
             LossCommand.OPEN == LossCommand.run(bridge.file(), "status"))
         {
-            // --no-trading --force has turned the restore's closure into an operator's.
+            // Check the corrections here too: an earlier open --no-trading --force has turned the restore's closure
+            // into an operator's closure.
             throw new CommandFailure(OUTSTANDING + OR_FORCE);
         }
         try (BlockingClient client = cluster.connect())
         {
-            // A token is spent by the opening. Without one, the cluster decides whether the next steps need it.
+            // Opening the exchange consumes the restore token. If there is no token, go on: the cluster rejects any
+            // step that needs one.
             UncheckedIo.get(() -> RestoreToken.read(BridgeRestore.lossDir(bridge)))
                 .ifPresent((token) -> client.send((commands) -> commands.claimRestore(token)));
             if (isWithoutStandby && status.hasPayoutFence())
@@ -95,7 +100,8 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
             }
             if (isRestored)
             {
-                // A prepared backup can be installed again after it has traded, and its own floor is then used up.
+                // Set a new id floor. A prepared backup may be installed a second time after trading, and the ids above
+                // its own floor have then been used.
                 final long idFloor = IdFloor.at(System.currentTimeMillis());
                 cluster.send(client, (commands) -> commands.closeExchange(ClosureReason.RESTORE, idFloor));
             }
@@ -114,7 +120,10 @@ public final class OpenCommand extends BaseCommand implements Callable<Integer>
         return 0;
     }
 
-    /** Until the floor has passed, a new withdrawal looks like the copy of one whose verdict was lost. */
+    /**
+     * Waits until the payout floor, a time, has passed. Before that, a new withdrawal cannot be told from a copy of one
+     * whose result was lost in the restore.
+     */
     private void awaitPayouts(final NodeStatus status)
     {
         final long nowMs = System.currentTimeMillis();

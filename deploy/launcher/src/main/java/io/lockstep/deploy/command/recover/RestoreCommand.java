@@ -306,7 +306,10 @@ public final class RestoreCommand extends InstanceCommand
         return prepared;
     }
 
-    /** Without a terminal, sshd sends no signal. A command that outlived its connection would race its repetition. */
+    /**
+     * Exits when standard input closes, because sshd sends no signal to a command without a terminal. A command that
+     * outlived its connection would race with the operator's retry.
+     */
     private static void exitAtEndOfInput()
     {
         Threads.daemon("hang-up", () ->

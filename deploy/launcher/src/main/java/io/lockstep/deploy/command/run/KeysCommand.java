@@ -67,7 +67,8 @@ public final class KeysCommand extends InstanceCommand
         {
             line(out, principal, instance.clusterKeyFile(principal));
         }
-        // An earlier release made no cashier, and only the set of "up" has the others.
+        // List these keys only if they exist: earlier releases create no cashier, and only "up" creates the example
+        // traders.
         Stream.of("cashier", "trader-1001", "trader-1002").filter((id) -> Files.exists(instance.clusterKeyFile(id)))
             .forEach((id) -> line(out, id, instance.clusterKeyFile(id)));
         out.flush();

@@ -66,7 +66,7 @@ public final class SmokeCommand extends InstanceCommand
         return checks.summary() ? 0 : 1;
     }
 
-    /** The default instance's stores are not those of another gateway. */
+    /** Requires an explicit --dir, because the default instance's stores do not belong to a gateway elsewhere. */
     private StoreConnector stores()
     {
         if (!spec.commandLine().getParseResult().hasMatchedOption("--dir"))

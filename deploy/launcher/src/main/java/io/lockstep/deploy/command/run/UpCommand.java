@@ -158,7 +158,7 @@ public final class UpCommand extends InstanceCommand
         {
             if (instance.exists())
             {
-                // Before the options are applied, because --standby=false would hide the standby's copy.
+                // Check before the options are applied, because --standby=false would hide the standby's copy.
                 StartGuard.check(SourceTree.find(), instance, only.isEmpty() ? instance.processNames() : only);
             }
             final boolean changesTesting = changesTesting(instance, exchange);
@@ -207,7 +207,10 @@ public final class UpCommand extends InstanceCommand
         });
     }
 
-    /** Returns null for the folder that is set already: its store may be unmounted, and must not get a new marker. */
+    /**
+     * Returns null if the folder is already the event archive. Its storage may be unmounted, and a new marker must not
+     * be written then.
+     */
     private Path newEventArchive(final Instance instance, final LocalExchange exchange)
     {
         final Path folder = null == eventArchive ? null : eventArchive.toAbsolutePath().normalize();

@@ -165,7 +165,10 @@ public final class CdsArchives
         }
     }
 
-    /** The list of an earlier build stays behind, and its archive would evict the current one. */
+    /**
+     * Whether a class list belongs to the current build. An earlier build's list may be left over, and its archive
+     * would evict the current one.
+     */
     private boolean isCurrent(final String name) throws IOException
     {
         final List<String> jvm = Files.readAllLines(fresh.resolve(name + JVM));

@@ -44,7 +44,10 @@ public final class JvmCommandBuilder
         }
     }
 
-    /** Page faults and TLB misses are dear in a virtual machine. Without the kernel's support the JVM would warn. */
+    /**
+     * Huge pages help because page faults and TLB misses are expensive in a virtual machine. Request them only if the
+     * kernel supports them, or the JVM would warn.
+     */
     private static boolean hasHugePagesOnRequest()
     {
         final Path mode = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");

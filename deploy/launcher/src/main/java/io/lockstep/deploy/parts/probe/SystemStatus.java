@@ -35,7 +35,7 @@ public final class SystemStatus
         String name, String host, long pid, int port, String reason, Map<String, Object> page, boolean wanted,
         Contact contact)
     {
-        /** A process that is ready or has a page has answered. */
+        /** Derives the contact: a process that is ready or has a status page counts as having answered. */
         public Entry(
             final String name, final String host, final long pid, final int port, final String reason,
             final Map<String, Object> page, final boolean wanted)

@@ -12,7 +12,7 @@ public enum DamageKind
     MISDIRECTED_BLOCK("a misdirected block"),
     CUT("cut short"),
     MISSING("missing"),
-    /** The disk has lost writes, or someone has put back an old copy. */
+    /** The file has the content of an earlier day: the disk has lost writes, or someone has put back an old copy. */
     EARLIER("of an earlier day"),
     EMPTY("empty");
 

@@ -108,7 +108,7 @@ public final class FileCorrupter
             {
                 case HEADER_BIT -> random.nextInt(Segment.HEADER_LENGTH);
                 case PAYLOAD_BIT -> random.nextInt(Segment.HEADER_LENGTH, frame.length());
-                // Half of the cuts leave whole frames, which look like a recording that ends there.
+                // Half of the truncations leave only whole frames, so the recording seems to end there.
                 case CUT -> random.nextBoolean() ? 0 : random.nextInt(frame.length());
                 default -> 0;
             };

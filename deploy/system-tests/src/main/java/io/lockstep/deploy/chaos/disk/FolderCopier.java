@@ -69,7 +69,7 @@ public final class FolderCopier
                 offset += length;
             }
             out.setLength(offset);
-            // Otherwise a later power cut would add damage that the seed did not draw.
+            // Fsync the copy. Otherwise a later power cut would add damage that the seed did not choose.
             out.getFD().sync();
         }
         // An installed node does not run as the harness's user.

@@ -93,7 +93,7 @@ public record Segment(Path file, long recordingId, int streamId, long basePositi
             read((bytes, length) -> new String(bytes, 0, length, StandardCharsets.ISO_8859_1).contains(text)));
     }
 
-    /** It maps nothing, because a mapping would keep the disk from being unmounted. */
+    /** Reads without memory mapping, because a mapping would keep the disk from being unmounted. */
     private List<Frame> read(final BiPredicate<byte[], Integer> isWanted) throws IOException
     {
         final List<Frame> frames = new ArrayList<>();

@@ -113,7 +113,7 @@ public enum ChaosFault
     SECOND_GATEWAY_KILLED,
     /** The clients close connections with requests in flight. */
     CONNECTIONS_CUT,
-    /** The readers follow its twin. */
+    /** One feed is killed, and the readers continue with the other. */
     FEED_KILLED,
     /** The readers miss packets, and need a snapshot. */
     BOTH_FEEDS_KILLED,
@@ -125,9 +125,9 @@ public enum ChaosFault
     UPGRADED(Facility.PACKAGE),
     /** An operator edits a setting of the nodes, and runs {@code cluster apply}. */
     SETTING_CHANGED(Facility.PACKAGE),
-    /** The same for a customer's network. */
+    /** An operator admits a customer's network, and runs {@code cluster apply}. */
     CUSTOMER_ADMITTED(Facility.PACKAGE),
-    /** The same for the gateways' certificate. */
+    /** An operator renews the gateways' certificate, and runs {@code cluster apply}. */
     CERTIFICATE_RENEWED(Facility.PACKAGE),
     /** An operator runs {@code cluster rotate} for all secrets, and {@code cluster apply}. */
     SECRETS_ROTATED(Facility.PACKAGE),

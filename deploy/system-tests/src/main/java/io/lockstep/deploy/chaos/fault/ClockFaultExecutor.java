@@ -76,7 +76,7 @@ final class ClockFaultExecutor
         requireRightTime();
     }
 
-    /** Half of the errors are a year, the only one that outlasts the retention of transfer ids. */
+    /** Half of the clock errors are one year, because only that error exceeds the retention of transfer ids. */
     private Duration randomError()
     {
         return ERRORS.get(random.nextBoolean() ? 0 : 1 + random.nextInt(ERRORS.size() - 1));
@@ -98,7 +98,7 @@ final class ClockFaultExecutor
         recovery.awaitRecovery();
     }
 
-    /** Waits for the metric on which the clock's alert rests. */
+    /** Waits for the metric that the clock alert is based on. */
     private void awaitOffset(final int node, final boolean isOff)
     {
         Await.require(ELECTION_TIMEOUT_MS,

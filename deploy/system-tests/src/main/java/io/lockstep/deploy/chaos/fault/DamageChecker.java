@@ -21,7 +21,7 @@ final class DamageChecker
     private static final String REPAIRS = "lockstep_storage_repairs_total";
     private static final String DAMAGED_RANGES = "lockstep_storage_damaged_ranges";
     private static final String SCRUB_PASSES = "lockstep_storage_scrub_passes_total";
-    /** A node that exits this often after one fault will do so for ever. */
+    /** A node that exits this often after one fault is assumed to be in a crash loop. */
     private static final int MAX_RESTARTS = 4;
 
     private final Topology topology;

@@ -12,7 +12,10 @@ import java.util.Set;
 /** Runs a fault that damages the nodes' files, judges its outcome, and keeps the totals. Not thread-safe. */
 public final class DiskFaultExecutor
 {
-    /** These move money of their own, which the checked clients of the other presets could not explain. */
+    /**
+     * The faults that make their own deposits and withdrawals. The other presets exclude them, because their checkers
+     * could not match those events to a client's request.
+     */
     public static final Set<ChaosFault> WITH_WITHDRAWAL =
         Collections.unmodifiableSet(EnumSet.range(ChaosFault.DAMAGE_PEER_LAGS, ChaosFault.TWO_DISKS_EMPTIED));
 
@@ -75,7 +78,8 @@ public final class DiskFaultExecutor
                 case LOG_LENGTH_FLIPPED -> new ScriptedDamageExecutor(context).flipLogLength();
                 case OLD_EVENT_FLIPPED -> new ScriptedDamageExecutor(context).flipOldEvents(random);
                 case TWO_DISKS_EMPTIED -> new ScriptedDamageExecutor(context).emptyTwoDisks();
-                // Its own generator, because the number of its draws depends on the files.
+                // Use a separate random generator, because the number of values that the executor draws depends on the
+                // files.
                 default -> new RandomDamageExecutor(context, new Random(random.nextLong())).execute(fault);
             }
             progress.say("repairs " + checker.finish());

@@ -66,7 +66,7 @@ public final class FaultJournal
         onRecovered(fault, Map.of(), 0);
     }
 
-    /** @param waitsMs the longest time without a response, for each way in. */
+    /** @param waitsMs the longest time without a response, for each kind of client connection. */
     void onRecovered(final ChaosFault fault, final Map<String, Long> waitsMs, final long electionCount)
     {
         counts.merge(fault, 1, Integer::sum);

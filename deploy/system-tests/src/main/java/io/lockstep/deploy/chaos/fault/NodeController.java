@@ -19,7 +19,7 @@ import java.util.TreeSet;
 final class NodeController
 {
     static final long TIMEOUT_MS = 120_000;
-    /** A starting node waits 32 s for an absent peer, and then joins those that run. */
+    /** Longer than the 32 s for which a starting node waits for an absent peer before it joins the running nodes. */
     static final long BEYOND_GATE_TIMEOUT_MS = 40_000;
     static final String LOG_POSITION = "logPosition";
     static final String EVENT_POSITION = "eventPosition";

@@ -80,13 +80,17 @@ final class RandomDamageExecutor
         {
             context.probe().requirePaidOnce();
         }
-        // Before the scrub, so that a replay is the first to meet the damage. Each round ends with all nodes' events.
+        // Read the damaged nodes' events before the scrub, so that a replay hits the damage first. The end of each
+        // round checks the events of all nodes.
         context.checker().requireAllEvents(
             damages.keySet().stream().filter((node) -> FileKind.EVENTS == damages.get(node).file()).toList());
         context.checker().scrub(damages.keySet());
     }
 
-    /** Commits a withdrawal and more without the peer. Half of the time, the damage is aimed at what it lacks. */
+    /**
+     * Commits a withdrawal and further commands while the peer is away. Half of the time, the returned spans aim the
+     * damage at the entries that the peer lacks.
+     */
     private Map<FileKind, Span> commitWithoutPeer(final Runnable removePeer, final boolean isAlwaysAimed)
     {
         final long[] from = new long[2];
@@ -128,7 +132,8 @@ final class RandomDamageExecutor
         final boolean isLong = 0 == random.nextInt(ABSENCES_TO_A_LONG_ONE);
         damageStopped(victim, context.majority(), commitWithoutPeer(this::killPeer, false));
         nodes.start(List.of(victim, context.peer()));
-        // A folder of an earlier day is consistent in itself. Only the witness can tell that it lacks commands.
+        // An outdated copy of the data folder is internally consistent, and only the witness can tell that it lacks
+        // commands. So the witness does not stay down in that case.
         if (isLong && !EARLIER_FOLDER.equals(damages.get(victim)))
         {
             context.progress().say(Instance.node(witness) + " stays down until the others stop waiting for it");
@@ -183,7 +188,10 @@ final class RandomDamageExecutor
         damage(victim, "after " + ending + " of nodes " + stopped, spans, (damage) -> true);
     }
 
-    /** Sometimes renews the copy of a stopped and intact node, from which later faults take their earlier day. */
+    /**
+     * Sometimes refreshes the copy of a stopped, intact node's data. Later faults use that copy to put back outdated
+     * files.
+     */
     private void keepCopy(final int node)
     {
         if (0 == random.nextInt(FAULTS_TO_A_COPY) || !Files.exists(earlierDir(node)))

@@ -23,11 +23,14 @@ import java.util.regex.Pattern;
 public final class RecoveryMonitor
 {
     private static final long STUCK_MS = TimeUnit.MINUTES.toMillis(4);
-    /** A node whose join has stalled exits soon after this, and its restart would hide the cause. */
+    /**
+     * A recovery counts as slow after this time. A node whose join has stalled exits soon afterwards, and its restart
+     * would hide the cause.
+     */
     private static final long SLOW_MS = 80_000;
     private static final long POLL_INTERVAL_MS = 150;
     private static final long THREAD_DUMP_MS = 3_000;
-    /** Reaches back beyond a thread dump. */
+    /** Enough log lines to include those before a thread dump. */
     private static final int LOG_LINES = 2_000;
     private static final int WARNINGS = 3;
     private static final Pattern WARNING =
@@ -55,7 +58,10 @@ public final class RecoveryMonitor
         this.progress = progress;
     }
 
-    /** Waits until every process is ready, the nodes agree on a leader, and every way in has responded again. */
+    /**
+     * Waits until every process is ready, the nodes agree on a leader, and every kind of client connection has had a
+     * response again.
+     */
     public void awaitRecovery()
     {
         awaitRecovery((process) -> {});
@@ -169,7 +175,7 @@ public final class RecoveryMonitor
         }
     }
 
-    /** Lets a fault or a workload last. */
+    /** Sleeps, to let a fault or a workload run for a while. */
     public static void pause(final long durationMs)
     {
         Await.until(durationMs, () -> false);

@@ -24,7 +24,7 @@ public final class SerialFaultInjector implements FaultInjector
     private static final int BUSY_LOOPS = 2;
     /** All hosts share the cores, so a node may lag, or starve in its first second as the leader. */
     private static final int MOVE_ATTEMPTS = 3;
-    /** Reaches back beyond the restart of a process that has exited. */
+    /** Enough log lines to include those before the restart of a process that has exited. */
     private static final int LOG_LINES = 1_000;
 
     private final Topology topology;
@@ -105,7 +105,8 @@ public final class SerialFaultInjector implements FaultInjector
             case SECRETS_ROTATED -> ((InstalledTopology)topology).changes().rotateSecrets();
             case CHANGE_REJECTED -> ((InstalledTopology)topology).changes().changeWithNodeDown();
             case ROLLED_BACK -> ((InstalledTopology)topology).upgradeAndRollBack(recovery::awaitRecovery);
-            // Its restore ends the history that this round checks, so the preset injects it after the checks.
+            // The preset injects this fault after the checks, because its restore ends the history that this round
+            // checks.
             case FATAL_COMMAND -> List.of();
             case UPGRADED ->
             {

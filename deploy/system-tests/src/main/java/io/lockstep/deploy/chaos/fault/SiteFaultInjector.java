@@ -37,7 +37,7 @@ public final class SiteFaultInjector implements FaultInjector
             RecoveryMonitor.pause(blindMs);
         }
         final List<String> nodes = Topology.NODES.stream().map(Instance::node).toList();
-        // No node may outlive another long enough to send what it has.
+        // Freeze all nodes first, so that none outlives the others long enough to send its data.
         nodes.parallelStream().forEach(topology::freeze);
         nodes.forEach(topology::kill);
         workload.onFault(ChaosFault.SITE_LOST);

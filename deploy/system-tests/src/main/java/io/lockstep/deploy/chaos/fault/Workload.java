@@ -14,7 +14,10 @@ public interface Workload extends AutoCloseable
      */
     void start(int round, long seed);
 
-    /** A meter for each way in that must serve again after a fault. Throws if a client has failed. */
+    /**
+     * A meter for each kind of client connection that must get responses again after a fault. Throws if a client has
+     * failed.
+     */
     Map<String, ResponseMeter> meters();
 
     /** Waits until the clients are ready for the fault at this index, out of {@code count} in the round. */

@@ -90,7 +90,7 @@ final class PaymentSimulator
         else if (OK == reply.code() && (!isHold || "HELD".equals(reply.json().get("withdrawal_status"))))
         {
             pay(it, reply.json());
-            // The other settlements are still under way when the disaster comes.
+            // Settle only half of the holds, so that the others are still open when the disaster strikes.
             if (isHold && 0 == it.amount() % 2)
             {
                 settle(it);

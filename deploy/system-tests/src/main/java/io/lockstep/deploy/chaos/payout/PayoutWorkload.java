@@ -113,7 +113,10 @@ public final class PayoutWorkload implements Workload
         Await.require(Await.TIMEOUT_MS, () -> payer.deposit(accountId, DEPOSIT, id), () -> "no deposit is accepted");
     }
 
-    /** Runs the whole disaster. Some rejects become affordable, so a copy that is evaluated again would be paid. */
+    /**
+     * Runs the whole disaster. A deposit makes some rejected withdrawals affordable, so the exchange would pay a copy
+     * if it wrongly evaluated it again.
+     */
     @Override
     public void onFault(final ChaosFault disaster)
     {

@@ -49,7 +49,8 @@ public final class SiteOperator implements AutoCloseable
         up();
         if (hasEpochs())
         {
-            // Each disaster restarts most processes. Another release keeps its archives elsewhere.
+            // Write CDS archives, because each disaster restarts most processes. An earlier release keeps its archives
+            // elsewhere.
             exchange(site).keepClasses(
                 Set.of(Instance.NODE, Instance.GATEWAY, Instance.BRIDGE, Instance.KAFKA, Instance.CASSANDRA));
         }
@@ -84,7 +85,10 @@ public final class SiteOperator implements AutoCloseable
         run(hasStores ? "up --standby --no-warm-up" : "up --standby --no-stores");
     }
 
-    /** From here on, the copy that the disaster leaves lacks what the site does. */
+    /**
+     * Takes the backup or kills the standby. Whatever the site does from here on is missing from the copy that survives
+     * the disaster.
+     */
     void beginLoss(final ChaosFault disaster)
     {
         if (ChaosFault.SITE_RESTORED == disaster)

@@ -109,7 +109,10 @@ public final class ChangeRunner
         }
     }
 
-    /** Afterwards no host has an old secret of a principal, but for the gateway's, which has issued SBE keys. */
+    /**
+     * Afterwards no host has a principal's old secret. The exception is the gateway's, because SBE keys were issued
+     * with it.
+     */
     public List<String> rotateSecrets()
     {
         final List<String> old = Stream.of("node", "bridge", "feed", "standby", "admin", "cashier")
@@ -198,7 +201,7 @@ public final class ChangeRunner
         return List.of(follower);
     }
 
-    /** Upgrades, goes back, upgrades again, and raises the feature level, which ends the way back. */
+    /** Upgrades, rolls back, upgrades again, and raises the feature level, after which no rollback is possible. */
     List<String> upgradeAndRollBack(final Path release, final Path deb, final Runnable awaitRecovery)
     {
         for (final Path next : List.of(deb, release, deb))

@@ -121,7 +121,8 @@ public final class InstalledTopology extends Topology
         trial.tryPowerCut();
         trial.unmount();
         commands.run("install", "-d", "-m", "755", share.toString());
-        // A release's nodes redirect clients to the leader by its name. Only this mount namespace sees the new file.
+        // The nodes of an earlier release redirect clients to the leader by host name. Only this mount namespace sees
+        // the new file.
         commands.run("sh", "-ec", "{ cat /etc/hosts; echo \"$0\"; } > /run/hosts; mount --bind /run/hosts /etc/hosts",
             hostsFile(""));
         onEachHost((host) ->
@@ -152,7 +153,10 @@ public final class InstalledTopology extends Topology
         progress.say("the smoke test has passed: a trade is settled");
     }
 
-    /** A release describes the cluster itself, so that the upgrade starts from what it has stored. */
+    /**
+     * If an earlier release is installed, its own launcher runs cluster init, so that the upgrade starts from the
+     * description which that release stored.
+     */
     private void installBundles()
     {
         Optional.ofNullable(changes).ifPresent(ChangeRunner::issueCertificates);
@@ -176,7 +180,10 @@ public final class InstalledTopology extends Topology
         progress.say("installed with one command, and one bundle on each host");
     }
 
-    /** Debian's installer maps a host's own name to loopback. A release cannot run with that line. */
+    /**
+     * Debian's installer maps a host's own name to loopback. That line is left out for a release installed by hand,
+     * which cannot run with it.
+     */
     private String hostsFile(final String own)
     {
         return "127.0.0.1 localhost\n" + hosts.keySet().stream().map((name) ->
@@ -194,7 +201,7 @@ public final class InstalledTopology extends Topology
             "--package", carried.toString(), "--set", "bridge.operations.key.file=/etc/lockstep/cashier.key"));
         if (null == release)
         {
-            // The hosts share no store that their services may write to.
+            // No archive and no backups, because the hosts share no storage that their services may write to.
             arguments.addAll(List.of("--defaults", "0.8", "--event-archive", "none", "--backup-to", "none"));
         }
         if (isByHand)

@@ -149,7 +149,7 @@ public final class LocalTopology extends Topology implements ExchangeControl
             settings.storeHost(1) + ":" + ports.kafka());
     }
 
-    /** Gateways count only beside feeds. Without feeds, the run has no client of a gateway. */
+    /** Includes the gateways only if the instance has feeds, because a run without feeds has no gateway clients. */
     @Override
     public Map<String, URI> statusPages()
     {

@@ -65,7 +65,8 @@ public final class NodeEventReader
 
     private static long pollTo(final EventTail tail, final long toSeq)
     {
-        // The caller's longer pause after each receiver window would limit the read to 5 MB/s.
+        // Keep polling here. Returning to the caller's longer pause after each receiver window would limit the read to
+        // 5 MB/s.
         for (int emptyPolls = 0; tail.eventSeq() < toSeq && emptyPolls < MAX_EMPTY_POLLS; )
         {
             final int workCount = tail.poll((int)Math.min(FRAGMENTS, toSeq - tail.eventSeq()));

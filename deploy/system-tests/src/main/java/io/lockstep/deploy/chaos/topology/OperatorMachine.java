@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs the launcher with the directory of the installed cluster. A script stands in for ssh, so that the hosts need no
- * server for it. The script names each host's running systemd, so an instance must not outlast a reboot.
+ * ssh server. The script refers to each host's running systemd process, so this object is invalid after a host reboots.
  */
 final class OperatorMachine
 {

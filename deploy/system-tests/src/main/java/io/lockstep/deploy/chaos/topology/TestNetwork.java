@@ -19,7 +19,7 @@ public final class TestNetwork
     private static final String BRIDGE = "lockstep";
     private static final String FAULTS = "ip faults";
     private static final String NOISE = "ip noise";
-    /** A packet between two nodes crosses two links. */
+    /** The delay of one link. A packet between two nodes crosses two links. */
     private static final String LINK_DELAY_MS = "1";
     private static final int NOISE_PERCENT = 1;
 

@@ -153,7 +153,9 @@ public abstract class Topology implements AutoCloseable
         return sinkSeqs("eventSeq", sinks);
     }
 
-    /** As {@link #storedSeqs}, but rows that only wait for their interval count as stored. */
+    /**
+     * As {@link #storedSeqs}, but rows that the bridge only buffers until their write interval ends count as stored.
+     */
     public final long[] takenSeqs(final String... sinks)
     {
         return sinkSeqs("takenEventSeq", sinks);
