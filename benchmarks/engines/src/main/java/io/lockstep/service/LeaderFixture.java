@@ -46,7 +46,10 @@ public final class LeaderFixture
         events.onNewLeadershipTerm(0);
     }
 
-    /** A direct command to the core must stand between {@link #beginCommand} and {@link #endCommand}. */
+    /**
+     * Returns the core. Call {@link #beginCommand} before applying a command directly to it, and {@link #endCommand}
+     * afterwards.
+     */
     public ExchangeStateMachine core()
     {
         return core;

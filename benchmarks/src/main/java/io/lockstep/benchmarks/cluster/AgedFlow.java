@@ -10,14 +10,17 @@ import io.lockstep.tools.BlockingClient;
 import java.util.function.Supplier;
 
 /**
- * The commands of an {@link ExchangeAger}. Most move the same resting orders, which makes events and leaves the state
- * as large as it was. Exchanges of any age can therefore be compared, and their snapshots are quick. Single-threaded.
+ * The commands that an {@link ExchangeAger} sends. Most of them change the prices of the same resting orders, which
+ * emits events without growing the state. Exchanges of any age can therefore be compared, and their snapshots are
+ * quick. Single-threaded.
  */
 final class AgedFlow implements AutoCloseable
 {
-    /** Sellers and buyers alternate from here. */
+    /** The first account id. From here on, the accounts alternate between sellers and buyers. */
     private static final long FIRST_ACCOUNT = 900_001;
-    /** The client has a window for each account, so one seller would make the moves wait for round trips. */
+    /**
+     * The client limits the commands in flight per account, so with one seller the moves would wait for round trips.
+     */
     private static final int SELLERS = 20;
     private static final int RESTING_ORDERS = 1_000;
     /** Above every price at which the load client trades or rests. */
@@ -26,7 +29,10 @@ final class AgedFlow implements AutoCloseable
     private final BlockingClient client;
     private long moveCount;
 
-    /** @param moveCount of the earlier sessions, so that no move repeats its order's price. */
+    /**
+     * @param moveCount the moves made by earlier sessions. Counting continues from there, so that no move sets the
+     *     price that its order already has.
+     */
     AgedFlow(final ExchangeClient.Context context, final long moveCount)
     {
         client = new BlockingClient(context, new BlockingClient.Options());

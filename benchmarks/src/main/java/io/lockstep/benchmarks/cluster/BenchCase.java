@@ -3,10 +3,10 @@ package io.lockstep.benchmarks.cluster;
 import java.util.Collection;
 import java.util.List;
 
-/** A flow under a load, which the sides run in turn. */
+/** An order flow at a load level. Each {@code BenchSide} runs the case, interleaved with the others. */
 record BenchCase(OrderFlow flow, BenchLoad load)
 {
-    /** The closed loops run with every flow, and the others with the first one. */
+    /** Combines each closed-loop load with every flow, and each other load with the first flow only. */
     static List<BenchCase> of(final Collection<OrderFlow> flows, final Collection<BenchLoad> loads)
     {
         final OrderFlow first = flows.iterator().next();

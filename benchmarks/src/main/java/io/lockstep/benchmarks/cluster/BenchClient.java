@@ -33,7 +33,10 @@ import java.util.stream.Stream;
 final class BenchClient implements AutoCloseable
 {
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    /** An earlier baseline's client cannot. A later one must, or the two sides would not do the same. */
+    /**
+     * Whether the client has an idle method, which the client of an older baseline lacks. A baseline that has the
+     * method must use it, or the two compared sides would wait differently.
+     */
     private static final boolean CAN_CLIENT_IDLE =
         Stream.of(ExchangeClient.class.getMethods()).anyMatch((method) -> "idle".equals(method.getName()));
 
@@ -41,7 +44,10 @@ final class BenchClient implements AutoCloseable
     private final Map<BenchSide, SbeTransport> sessions = new EnumMap<>(BenchSide.class);
     private final ClusterAddress address;
     private final boolean isSleeping;
-    /** Null while threads sleep. Each session then embeds a driver, as it does by default. */
+    /**
+     * The shared media driver. It is null if idle threads sleep: each session then embeds its own driver, as it does by
+     * default.
+     */
     private final MediaDriver driver;
     private SbeTransport lastSession;
     private long runCount;
@@ -77,7 +83,10 @@ final class BenchClient implements AutoCloseable
             YieldingIdleStrategy.INSTANCE;
     }
 
-    /** A closed loop has nothing to do until a response arrives, so it sleeps in the client if that can. */
+    /**
+     * A closed loop has nothing to do until a response arrives, so it sleeps in the client's idle method if the client
+     * has one.
+     */
     IdleStrategy newClosedLoopIdleStrategy()
     {
         return isSleeping && CAN_CLIENT_IDLE ? lastSession.newWakingIdleStrategy() : newIdleStrategy();

@@ -1,6 +1,9 @@
 package io.lockstep.benchmarks.cluster;
 
-/** What one slice of a {@link BenchCase} gives. Costs are those of three nodes and the client, without compilers. */
+/**
+ * A figure measured in one slice (a short run) of a {@link BenchCase}. Costs cover the three nodes and the client,
+ * excluding the JIT compiler threads.
+ */
 enum BenchFigure
 {
     P50("p50, µs"),
@@ -22,7 +25,7 @@ enum BenchFigure
         this.text = text;
     }
 
-    /** Whether a baseline bounds this figure. */
+    /** Whether this figure is checked for a regression against a baseline. */
     boolean isHeadline(final BenchLoad load)
     {
         return switch (this)

@@ -29,7 +29,7 @@ enum BenchLoad
         this.ratePerSecond = ratePerSecond;
     }
 
-    /** Whether the load measures one second of cold code. */
+    /** Whether the load measures one second of code that the JIT has not warmed up. */
     boolean isCold()
     {
         return FIRST == this || FAIL_OVER == this;

@@ -3,7 +3,10 @@ package io.lockstep.benchmarks.cluster;
 import io.lockstep.benchmarks.cluster.BenchCluster.Kind;
 import io.lockstep.client.ExchangeClient;
 
-/** A cluster and a kind of session, which take turns with the others. Sides of one kind share their cluster. */
+/**
+ * One side of the comparison: a kind of cluster and a session configuration. The sides' runs are interleaved, and sides
+ * of the same kind share one cluster.
+ */
 enum BenchSide
 {
     EXCHANGE(Kind.EXCHANGE),
@@ -31,7 +34,7 @@ enum BenchSide
         return context.proofOfSender(hasProof());
     }
 
-    /** Light loads form hardly any batches. */
+    /** Whether this side runs the load. The batched echo skips light loads, because they form hardly any batches. */
     boolean runs(final BenchLoad load)
     {
         return BATCHED_ECHO != this || load.inFlight > 1;

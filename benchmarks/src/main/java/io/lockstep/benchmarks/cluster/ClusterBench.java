@@ -276,8 +276,9 @@ public final class ClusterBench implements Callable<Integer>
     }
 
     /**
-     * The sides that are alive together. The order is reversed in every second round: a later cluster reuses the pages
-     * that an earlier one has freed, and a hypervisor supplies new ones slowly.
+     * Groups the sides whose clusters run at the same time. The order is reversed in every second round, because the
+     * first cluster is at a disadvantage: a hypervisor supplies new memory pages slowly, whereas a later cluster reuses
+     * the pages that an earlier one has freed.
      */
     private static Collection<List<BenchSide>> groups(
         final List<BenchSide> sides, final int round, final boolean areSlicesPaired)

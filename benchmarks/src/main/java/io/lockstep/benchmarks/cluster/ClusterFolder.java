@@ -180,7 +180,7 @@ final class ClusterFolder implements Placement, AutoCloseable
                 }
                 catch (final BindException ignored)
                 {
-                    // The other run was faster.
+                    // A concurrent run reserved this block first.
                 }
             }
         }

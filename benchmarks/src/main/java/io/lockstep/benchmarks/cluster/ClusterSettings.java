@@ -17,7 +17,10 @@ record ClusterSettings(
     String profile, String idle, int datagramBytes, Map<String, String> overrides, List<String> jvmOptions,
     Baseline baseline)
 {
-    /** While another cluster takes all cores, a resting one must not elect a new leader, whose code is cold. */
+    /**
+     * A long timeout, so that an idle cluster does not hold an election while another cluster takes all cores. The new
+     * leader's code would not be JIT-compiled yet.
+     */
     private static final String LEADER_TIMEOUT_MS = "8000";
 
     Map<String, String> nodeSettings(final BenchCluster.Kind kind)
@@ -31,7 +34,10 @@ record ClusterSettings(
         return keys;
     }
 
-    /** False if threads yield or spin. Their processor time then means nothing, and a cluster never rests. */
+    /**
+     * False if idle threads yield or spin. Their processor time is then meaningless, and even an idle cluster keeps the
+     * cores busy.
+     */
     boolean isSleeping()
     {
         return !"yield".equals(idle) && !"spin".equals(idle);

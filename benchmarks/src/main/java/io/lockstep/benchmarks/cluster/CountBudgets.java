@@ -15,17 +15,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The file of the counts that must not rise. Bytes have one budget. Instructions have one for each feature release of
- * Java, with their spread and the build that counted them.
+ * The file of budgets: upper limits for the counted bytes and instructions. A byte count has one budget. An instruction
+ * count has one for each feature release of Java, stored with its spread and the Java build that counted it.
  */
 final class CountBudgets
 {
     private static final String RENEW = "deploy/lockstep bench cluster --counts --renew --budgets ";
-    /** A few rounds can agree by chance, so a smaller spread is not believed. */
+    /** The lower limit for the spread, because a few rounds can agree by chance. */
     private static final double MIN_SPREAD = 0.01;
     /** Another build of the same Java release, or another processor, gets slightly different code. */
     private static final double OTHER_BUILD_MARGIN = 0.05;
-    /** Frames are aligned to 32 bytes, so this is the smallest step of a turn. */
+    /**
+     * Aeron aligns frames to 32 bytes, so a turn's byte count changes by at least that much. This is that step per
+     * order.
+     */
     static final double BYTES_MARGIN = 32.0 / CountWorker.TURN_ORDERS;
     private static final String SPREAD = ".spread";
 

@@ -30,7 +30,7 @@ final class CountRunner
     private static final List<String> WORKER_OPTIONS = List.of(
         // A young generation so large that a collection hardly ever stops the counted thread.
         "-Xms1500m", "-Xmx1500m", "-Xmn1g", "-Dlogback.configurationFile=logback-bench.xml",
-        // A counted entry takes seconds, in which its thread tells the driver nothing.
+        // A single-stepped log entry takes seconds, during which its thread is silent towards the media driver.
         "-Daeron.client.liveness.timeout=300s", "-Daeron.publication.unblock.timeout=400s",
         "-Daeron.driver.timeout=300000");
 
@@ -79,7 +79,10 @@ final class CountRunner
         return faults.isEmpty() ? 0 : 1;
     }
 
-    /** Now and then the compiler inlines otherwise than in all rounds of the budget, but hardly twice in a row. */
+    /**
+     * Measures each case that is over budget again, and returns the excesses that repeat. The JIT occasionally inlines
+     * differently than in all the rounds that set the budget, but rarely twice in a row.
+     */
     private List<String> excesses(final CountBudgets budgets, final Map<CountCase, CountResult> results)
         throws IOException
     {

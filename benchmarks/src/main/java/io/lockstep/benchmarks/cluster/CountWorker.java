@@ -31,7 +31,10 @@ final class CountWorker
 {
     /** The client sends this many orders, and then waits for their reports. */
     static final int TURN_ORDERS = 64;
-    /** The counted thread never fsyncs. A turn's batch fits one datagram, so the budgets count no fragment's header. */
+    /**
+     * With the fast profile, the counted thread never fsyncs. The datagram size lets a turn's batch fit into one
+     * datagram, so the budgets include no fragment headers.
+     */
     static final Map<String, String> OVERRIDES = Map.of("profile", "fast", "datagram.bytes", "8192");
 
     private static final int WARM_UP_TURNS = 2_048;
@@ -113,7 +116,7 @@ final class CountWorker
         profile.lines(TURN_ORDERS).forEach(System.out::println);
     }
 
-    /** The measured session gathers from its first order on, or never. */
+    /** Configures the measured session to batch either from its first order on, or never. */
     private ExchangeClient.Context measuredContext()
     {
         final ExchangeClient.Context context =
@@ -124,7 +127,7 @@ final class CountWorker
         }
         catch (final NoSuchMethodError ex)
         {
-            // The client of a baseline from before batches.
+            // The baseline's client is from a release without batching.
             return context;
         }
     }
@@ -139,7 +142,10 @@ final class CountWorker
         return TURN_ORDERS / (double)(service.entryCount() - entriesBefore);
     }
 
-    /** Takes the median turn. That leaves out the padding at a term's end, and a batch that a stall has split. */
+    /**
+     * Returns the bytes of the median turn. The median excludes outliers: the padding at the end of a term, and a batch
+     * that a stall has split.
+     */
     private Map<CountFigure, Double> countBytes(final ClosedLoopRun orders) throws ReflectiveOperationException
     {
         final CountersReader counters =

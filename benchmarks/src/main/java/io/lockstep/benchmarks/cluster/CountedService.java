@@ -12,14 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Counts the exchange's instructions for each log entry and for the background work after it. It keeps real time from
+ * Counts the exchange's instructions for each log entry and for the background work after it. It hides real time from
  * the exchange, so that every run makes the same calls: time stands still between turns, and the timer never fires.
  */
 final class CountedService extends ForwardingService implements EpochNanoClock
 {
-    /** So long that verdicts expire within the warm-up, as they do in a node that has run for minutes. */
+    /**
+     * The time step per turn. It is long enough that stored command verdicts expire within the warm-up, as they do in a
+     * node that has run for minutes.
+     */
     private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(200) + 1_237;
-    /** Entries differ in their time, which packing could otherwise leave out. */
+    /** Gives each log entry a different timestamp. With equal timestamps, event packing could omit the time. */
     private static final long ENTRY_NS = 7_919;
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -96,7 +99,10 @@ final class CountedService extends ForwardingService implements EpochNanoClock
         isApplying = false;
     }
 
-    /** Only replies that met back pressure need more background work than their entry's. */
+    /**
+     * Each log entry already includes its background work. More is needed only after a stall, for replies that met back
+     * pressure.
+     */
     @Override
     public int doBackgroundWork(final long nowNs)
     {
@@ -124,6 +130,6 @@ final class CountedService extends ForwardingService implements EpochNanoClock
     @Override
     public void onTimerEvent(final long correlationId, final long timestamp)
     {
-        // The exchange does not learn of the first tick, and so schedules no second one.
+        // The first tick is not forwarded, so the exchange never schedules a second one.
     }
 }

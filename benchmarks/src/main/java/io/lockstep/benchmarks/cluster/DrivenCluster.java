@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 /** A new {@link BenchCluster} and its {@link ClientWorker}. A baseline's nodes get the baseline's client. */
 final class DrivenCluster implements AutoCloseable
 {
-    /** In this time the followers catch up and the events are synced, which belongs to a slice's cost. */
+    /**
+     * The wait after a slice, in which the followers catch up and the events are fsynced. That work counts towards the
+     * slice's cost.
+     */
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final BenchCluster cluster;
@@ -61,7 +64,7 @@ final class DrivenCluster implements AutoCloseable
             ThreadSample.of(List.of(client.pid())).since(clientBefore));
     }
 
-    /** Runs a slice of its own, because counting slows each call. Returns the calls for one order. */
+    /** Returns the system calls per order. It runs a separate slice, because counting slows each call. */
     double countSystemCalls(final BenchSide side, final BenchCase slice, final long durationNs) throws IOException
     {
         connect(side, slice);
@@ -71,7 +74,7 @@ final class DrivenCluster implements AutoCloseable
         return counter.finish() / (double)orders;
     }
 
-    /** Keeps a side's logon out of its first slice. */
+    /** Logs a side's session on in advance, so that its first slice does not measure the logon. */
     private void connect(final BenchSide side, final BenchCase slice) throws IOException
     {
         if (connected.add(side))

@@ -53,7 +53,7 @@ final class EchoService implements ClusteredService
 
     EchoService(final ServiceStatus status)
     {
-        // By this level the node decides what it offers at a logon.
+        // The node uses this feature level to decide what it offers to a client at logon.
         status.onFeatureLevel(FeatureLevel.LATEST);
         report.wrapAndApplyHeader(reportBuffer, 0, new MessageHeaderEncoder());
         result.wrapAndApplyHeader(resultBuffer, 0, new MessageHeaderEncoder()).code(RejectCode.NONE);
@@ -92,7 +92,7 @@ final class EchoService implements ClusteredService
             {
                 onCommand(session, commands.buffer(), commands.offset(i));
             }
-            // An empty batch gets an empty one, which tells the client that batches are read.
+            // An empty batch is answered with an empty batch, which tells the client that the service supports batches.
             send(session, replies.buffer(), replies.length());
         }
     }

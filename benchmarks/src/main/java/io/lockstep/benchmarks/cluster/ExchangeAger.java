@@ -71,7 +71,10 @@ public final class ExchangeAger
             "events.archive.dir", archive.dir().toString(), "events.archive.compress", "" + archive.isCompressed())));
     }
 
-    /** Several operations copy the last segment of events, so exchanges are comparable only if it is equally full. */
+    /**
+     * Rounds a size to the middle of a segment. Several operations copy the last event segment, so exchanges are
+     * comparable only if their last segments are equally full.
+     */
     static long inMidSegment(final long bytes)
     {
         return bytes < SEGMENT_BYTES / 2 ? bytes : bytes - bytes % SEGMENT_BYTES + SEGMENT_BYTES / 2;
@@ -216,7 +219,7 @@ public final class ExchangeAger
         }
     }
 
-    /** A segment's modification time is its age for the retention. */
+    /** Backdates the event segments, because retention takes a segment's age from its modification time. */
     private void backdate() throws IOException
     {
         final FileTime now = FileTime.from(timeNs(), TimeUnit.NANOSECONDS);

@@ -59,7 +59,7 @@ final class FlightTrace
 
     void finish(final Path file) throws IOException
     {
-        // The reader takes the sample with the least delay between the two clocks.
+        // Record many samples. The reader uses the one with the least delay between the readings of the two clocks.
         for (int i = 0; i < 100; i++)
         {
             final ClockSample sample = new ClockSample();

@@ -21,7 +21,10 @@ enum OrderFlow
 
     final int accounts;
     private final long firstAccountId;
-    /** In orders of the plain flow, which are a tenth as large as the realistic ones. */
+    /**
+     * The number of orders to fund, counted in orders of the plain flow. Those are a tenth as large as the realistic
+     * flow's.
+     */
     private final long fundedOrders;
 
     OrderFlow(final long firstAccountId, final int accounts, final long fundedOrders)

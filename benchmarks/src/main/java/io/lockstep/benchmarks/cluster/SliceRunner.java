@@ -17,19 +17,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Runs one round of some sides: it starts and warms their clusters, and then lets the sides take turns in short slices.
- * Noise that lasts longer than a slice meets all sides alike, and leaves their ratio alone.
+ * Runs one round for some sides: starts and warms up their clusters, and then interleaves the sides in short runs
+ * called slices. Noise that lasts longer than a slice affects all sides equally, and so does not change their ratio.
  */
 final class SliceRunner implements AutoCloseable
 {
     private static final int SLICES_PER_SECOND = 4;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SLICE_NS = SECOND_NS / SLICES_PER_SECOND;
-    /** The fewest that give an interval of 95 %. */
+    /** The fewest slices that give a 95 % confidence interval. */
     private static final int SYSTEM_CALL_SLICES = 6;
-    /** The compilers rest if they take less than this share of the processor time, in two passes in a row. */
+    /**
+     * The JIT compilers count as idle once they take less than this share of the processor time in two consecutive
+     * passes.
+     */
     private static final double RESTING_SHARE = 0.05;
-    /** The compilers work in bursts, between which a shorter pass could fall. */
+    /**
+     * The JIT compilers work in bursts. A shorter pass could fall between two bursts, and end the warm-up too early.
+     */
     private static final long MIN_PASS_NS = 2 * SECOND_NS;
 
     private final Map<Kind, DrivenCluster> clusters = new EnumMap<>(Kind.class);
@@ -49,8 +54,8 @@ final class SliceRunner implements AutoCloseable
     }
 
     /**
-     * @param maxWarmUpS the most time for the warm-up of one cluster, if its compilers do not rest.
-     * @param durationS the sum of one side's slices of a case.
+     * @param maxWarmUpS the limit for the warm-up of one cluster, if its JIT compilers do not become idle.
+     * @param durationS the total length of one side's slices of a case.
      */
     void run(final long minWarmUpS, final long maxWarmUpS, final long durationS, final boolean countsSystemCalls)
         throws IOException
@@ -130,7 +135,7 @@ final class SliceRunner implements AutoCloseable
         }
         report.note(name + (restingPasses >= 2 ? ": the compilers rested after " : ": NOT WARM after ") +
             (System.nanoTime() - beginNs) / SECOND_NS + " s");
-        // A warm-up of a fixed length is the user's choice.
+        // If the user has fixed the length of the warm-up, busy compilers do not mark the result as cold.
         if (restingPasses < 2 && minWarmUpS < maxWarmUpS)
         {
             report.markCold();
@@ -138,8 +143,9 @@ final class SliceRunner implements AutoCloseable
     }
 
     /**
-     * Runs every case, because each takes other branches, and the first one that is taken deoptimises. A heavy load is
-     * always among them: a light one would need minutes to reach the compilers' thresholds.
+     * Runs every case once, because each case takes different branches, and a branch that is taken for the first time
+     * causes a deoptimisation. A heavy load is always included: a light load would need minutes to reach the JIT
+     * compilation thresholds.
      */
     private Usage warmOnce(final Kind kind) throws IOException
     {
@@ -159,7 +165,10 @@ final class SliceRunner implements AutoCloseable
         return usage;
     }
 
-    /** A cluster starts and fails over once, so only its first side measures that. */
+    /**
+     * A cluster starts only once and fails over only once, so only the first of the sides that share it measures these
+     * loads.
+     */
     private void measureCold(final Kind kind, final BenchLoad load) throws IOException
     {
         final BenchSide side = sidesOf(kind).get(0);

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Gives each order above p99 an address: its longest stage, and the first {@link Cause} with which one thread spent at
- * least half of that stage. Overlap is evidence, not proof.
+ * Attributes each order above p99 to an address, which is a stage, a cause and a thread. The stage is the order's
+ * longest. The cause is the first {@link Cause} on which a single thread spent at least half of that stage. Such an
+ * overlap in time is evidence, not proof.
  */
 final class SlowOrderAnalyzer
 {
@@ -37,7 +38,9 @@ final class SlowOrderAnalyzer
     }
 
     private static final List<Stage> STAGES = List.of(Stage.values());
-    /** The prefixes of the threads that an order passes. Only their waits and file operations can delay it. */
+    /**
+     * The name prefixes of the threads that handle an order. Only their waits and file operations can delay the order.
+     */
     private static final List<String> PATH =
         List.of("java", "media-driver", "sender", "receiver", "archive", "consensus", "exchange");
     private static final int MAX_ROWS = 6;
@@ -89,7 +92,7 @@ final class SlowOrderAnalyzer
         }
         if (!overlaps.containsKey(Cause.SCHEDULER) && Stage.APPLY != STAGES.get(stage))
         {
-            // No thread on the path waited for a core, so the busy threads took none from it.
+            // No thread that handles the order waited for a core, so other busy threads cannot have delayed it.
             overlaps.keySet().removeAll(EnumSet.of(Cause.COMPILATION, Cause.RUNNING));
         }
         for (final Map.Entry<Cause, Map<ThreadName, Long>> cause : overlaps.entrySet())

@@ -14,11 +14,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Runs the first orders and the light loads once on traced nodes, and prints the addresses of the orders above p99. */
+/**
+ * Runs the first orders and the light loads once on traced nodes, and prints the stage and cause of delay for the
+ * orders above p99.
+ */
 final class SlowOrderTracer
 {
     private static final OrderFlow FLOW = OrderFlow.PLAIN;
-    /** Each takes other branches, and the first change of load deoptimises. */
+    /**
+     * The warm-up runs several loads. Each takes different branches, so the first change of load causes deoptimisation.
+     */
     private static final List<BenchLoad> WARM_UP = List.of(BenchLoad.MOST, BenchLoad.ONE, BenchLoad.FAST);
 
     private SlowOrderTracer()

@@ -22,8 +22,8 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
 /**
- * The parts of {@code bench regression} that need a whole exchange. Both checkouts run one with the same settings, and
- * the two take turns.
+ * The parts of {@code bench regression} that need a whole exchange. Each of the two checkouts runs an exchange with the
+ * same settings, and their measurements are interleaved.
  */
 @Command(name = "bench regression")
 public final class ExchangeComparison implements Callable<Integer>
@@ -119,7 +119,10 @@ public final class ExchangeComparison implements Callable<Integer>
         }
     }
 
-    /** Steps up from the first rate, or from half of it if that is too high already. */
+    /**
+     * Searches for the highest sustained rate, starting at the first rate. If that rate already fails, starts again at
+     * half of it.
+     */
     private static long highestRate(final LaunchedExchange exchange, final long firstRate) throws IOException
     {
         final String search = "load --transport sbe --find-max --warm-up 0 --duration " + STEP_S + " --rate ";

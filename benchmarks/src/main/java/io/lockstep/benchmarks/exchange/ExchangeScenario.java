@@ -62,7 +62,7 @@ enum ExchangeScenario
         Map<Figure, Double> measure(final LaunchedExchange exchange, final Path launcher, final Run run)
             throws IOException
         {
-            // New accounts each time, because a large order uses up its owner's limit of fills for minutes.
+            // Use new accounts for each run, because a large order exhausts its account's fill rate limit for minutes.
             final String table = exchange.run(launcher, "bench isolation --running --rounds 1 --duration " +
                 run.seconds + " --first-account " + (FIRST_ACCOUNT_ID + ACCOUNTS_PER_RUN * run.number));
             final String[] cells = find(table, "^\\| bad requests and large orders \\|(.*)").split("\\|");
@@ -78,7 +78,7 @@ enum ExchangeScenario
     final String upCommand;
     final int warmUpS;
 
-    /** The side on which a baseline bounds a figure. */
+    /** Which change from the baseline is a regression: a figure above it, a figure below it, or neither. */
     enum Bound
     {
         NONE, ABOVE, BELOW

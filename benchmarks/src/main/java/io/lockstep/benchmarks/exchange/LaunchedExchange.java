@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 final class LaunchedExchange implements AutoCloseable
 {
     private static final long POLL_MS = 20;
-    /** The processes' defaults for the keys that 0.7.0's {@code up} always tunes, and an installation leaves alone. */
+    /**
+     * Release 0.7.0's {@code up} always tunes these keys, whereas an installation leaves them unset. The values are the
+     * processes' own defaults.
+     */
     private static final Map<ProcessRole, Map<String, String>> UNTUNED = Map.of(
         ProcessRole.NODE, Map.of("datagram.bytes", "1408", "group.commit.ms", "0"),
         ProcessRole.BRIDGE, Map.of("kafka.batch.interval.ms", "0", "cql.batch.interval.ms", "0",
@@ -73,7 +76,10 @@ final class LaunchedExchange implements AutoCloseable
         return lines;
     }
 
-    /** An operator's own settings take the place of an overlay that cannot be turned off. */
+    /**
+     * Writes the settings of an installed exchange as operator settings. They override the tuning overlay of a release
+     * that cannot turn its overlay off.
+     */
     static List<String> writeInstalledSettings(final Path dir) throws IOException
     {
         final Path folder = Files.createDirectories(dir.resolve("settings"));

@@ -93,7 +93,8 @@ public final class GatewayBench implements Callable<Integer>
         final Set<LoadOptions.Transport> transports = transports();
         for (final LoadOptions.Transport transport : transports)
         {
-            // SBE is validated as HTTP, because the set-up needs API keys and HTTP's default number of accounts.
+            // Validate the options for SBE as if for HTTP, because the set-up needs API keys and HTTP's default number
+            // of accounts.
             options.transport = LoadOptions.Transport.sbe == transport ? LoadOptions.Transport.http : transport;
             options.validate(spec.commandLine());
         }

@@ -13,7 +13,7 @@ public enum BookCommand
     AMEND(0, 0),
     /** A replacement of a random order, at a random price. */
     REPLACE(0, 0),
-    /** A GTC order that fills the best order. So do the next three. */
+    /** A GTC order that fills the best resting order. The next three commands fill it too. */
     MATCH(-1, 1),
     IOC(-1, 1),
     FOK(-1, 1),
@@ -21,7 +21,7 @@ public enum BookCommand
     /** An IOC order that fills the ten orders of the best level. */
     SWEEP(-10, 10),
     ICEBERG(1, 0),
-    /** A stop that stays untriggered. So does the next. */
+    /** A stop order that stays untriggered. The next command's order stays untriggered too. */
     STOP(1, 0),
     TRAILING_STOP(1, 0),
     OCO(2, 0),

@@ -179,7 +179,7 @@ final class BookCommandEncoder
         return next;
     }
 
-    /** The ids do not count up, because the core would skip their lookup. */
+    /** The ids are scattered, because the core skips the duplicate look-up for increasing ids. */
     private byte[] nextId()
     {
         final long value = ++idCount * SCATTER;

@@ -33,7 +33,10 @@ final class BookFixture
     private final SplittableRandom random = new SplittableRandom(1);
     private final BookCommand command;
     private final int levelsPerSide;
-    /** By slot, which also decides an order's account and side. Trades do not update them, nor need them. */
+    /**
+     * The ids of the resting orders, by slot. The slot also determines an order's account and side. Commands that trade
+     * neither update nor need these ids.
+     */
     private final long[] orderIds;
     private final int[] distances;
     private int slot;
@@ -102,7 +105,7 @@ final class BookFixture
     }
 
     /**
-     * Gives the book its size again.
+     * Restores the book to its original size.
      *
      * @throws IllegalStateException if the command did not have its effect, because a reject would look fast.
      */

@@ -53,7 +53,10 @@ final class Bystander implements AutoCloseable
         transport.poll();
     }
 
-    /** Measures in the same time as the load, and goes on for at most {@code overtimeNs}. */
+    /**
+     * Starts the orders. They are measured over the same period as the load, and continue after it for at most {@code
+     * overtimeNs}.
+     */
     void begin(final LoadPlan load, final long startNs, final long overtimeNs)
     {
         final LoadPlan plan = new LoadPlan(

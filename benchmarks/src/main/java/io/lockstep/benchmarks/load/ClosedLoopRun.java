@@ -102,7 +102,10 @@ public final class ClosedLoopRun implements CommandOutcomeListener
         }
     }
 
-    /** Returns the time, which it reads again after back pressure: a loop that never fills up must still end. */
+    /**
+     * Sends one order, and returns the current time. It reads the clock again after back pressure, so that a loop which
+     * never reaches its limit of orders in flight still sees its deadline.
+     */
     private long send(final long nowNs)
     {
         long sentNs = nowNs;

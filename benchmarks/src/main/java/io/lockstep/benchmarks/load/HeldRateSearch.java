@@ -1,8 +1,8 @@
 package io.lockstep.benchmarks.load;
 
 /**
- * Searches for the highest held rate. Short probes bracket it and bisect the bracket. Only a whole hold names a rate,
- * and each hold that fails lowers it.
+ * Searches for the highest rate that the exchange can hold. Short probe runs bracket the rate and then bisect. The
+ * result must then pass a full-length run, called a hold. After each failed hold, the rate is lowered.
  */
 final class HeldRateSearch
 {
@@ -22,7 +22,7 @@ final class HeldRateSearch
     private final int maxSteps;
     private final Trial trial;
 
-    /** @param maxSteps the most rates to probe, and also the most to hold. */
+    /** @param maxSteps the maximum number of probes, and also of holds. */
     HeldRateSearch(final double factor, final int maxSteps, final Trial trial)
     {
         this.factor = factor;
@@ -35,7 +35,7 @@ final class HeldRateSearch
     {
         final long probed = probe(firstRate);
         long rate = probed;
-        // So far below what a probe passed, the rate is not the cause.
+        // Give up at a quarter of the rate that passed a probe: a failure that far below it is not caused by the rate.
         for (int i = 0; i < maxSteps && rate > probed / 4; i++)
         {
             if (trial.passes(rate, true))

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Decides whether a run held its rate. */
 final class HoldJudge
 {
-    /** A gateway or a trade's row that is this far behind is not normal. */
+    /** A lag of this length, of the gateway or of a trade's database row, counts as abnormal. */
     static final long LAG_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long GROWTH_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -22,7 +22,7 @@ final class HoldJudge
     {
     }
 
-    /** Whether the run fails, however well the rest of it goes. */
+    /** Whether the run has already failed, however well the rest of it goes. */
     static boolean cannotHold(final LoadPlan plan, final RunProgress progress, final Map<String, LagSeries> lags)
     {
         return progress.failures > 0 || lags.get(LagSampler.GATEWAY).maxNs() >= LAG_LIMIT_NS ||

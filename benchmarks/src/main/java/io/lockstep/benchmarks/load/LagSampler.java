@@ -86,7 +86,8 @@ final class LagSampler
         if (hasBridge())
         {
             bridge.read();
-            // Rows that wait for their interval are no backlog. Their sawtooth would pass for a lag that grows.
+            // Count the rows that the bridge has taken and only buffers until their write interval ends. They are not a
+            // backlog, and their sawtooth pattern would look like a growing lag.
             final long cqlEventSeq = Math.max(bridge.number("cql", EVENT_SEQ), bridge.number("cql", "takenEventSeq"));
             final long storedEventSeq = Math.min(bridge.number("kafka", EVENT_SEQ), cqlEventSeq);
             lagsNs.put("bridge", timeline.lagNs(storedEventSeq, bridge.askedNs()));

@@ -27,7 +27,10 @@ final class LagSeries
         return lagsNs.isEmpty() ? 0 : lagsNs.get(lagsNs.size() - 1);
     }
 
-    /** The median of the last quarter minus that of the first, so that a passing stall is no growth. */
+    /**
+     * The median of the last quarter of the samples minus the median of the first quarter. Medians keep a brief stall
+     * from counting as growth.
+     */
     long growthNs()
     {
         final int size = lagsNs.size();

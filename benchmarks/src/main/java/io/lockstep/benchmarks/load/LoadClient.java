@@ -161,7 +161,7 @@ public final class LoadClient implements Callable<Integer>
         return created;
     }
 
-    /** Returns null if no option asks for one. */
+    /** Returns null if no option requires a watcher. */
     private RunWatcher newWatcher(final boolean isHold)
     {
         return watch.isWatching() ? new RunWatcher(sampler, bystanders, watch, progress, isHold) : null;

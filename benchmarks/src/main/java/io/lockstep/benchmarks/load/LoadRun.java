@@ -79,7 +79,9 @@ public final class LoadRun implements CommandOutcomeListener
         return this;
     }
 
-    /** Ends an overload with the measured time: orders that are then over a second late stay unsent. */
+    /**
+     * Makes an overloaded run end when the measured time ends: orders that are then over a second late are not sent.
+     */
     LoadRun withoutBacklog()
     {
         dropsBacklog = true;

@@ -382,7 +382,7 @@ public final class LoadSession implements AutoCloseable
         final LatencyPlot plot = new LatencyPlot(
             plan.ratePerSecond() + " orders/s over " + options.transport + " for " +
             TimeUnit.NANOSECONDS.toSeconds(result.measuredNs) + " s" + (isValid ? "" : ", void"));
-        // A taker's fill arrives with its first report, so a line of the fills would cover this one.
+        // Fills are not plotted. A taker's fill arrives with its first report, so their line would hide this one.
         plot.add("an order's report", result.ack);
         if (null != ages)
         {

@@ -16,13 +16,19 @@ record RealisticMarkets(long firstAccountId, int accounts, int markets)
     static final int MAKERS = 20;
     /** Ids of assets and instruments end at 4,096. */
     static final int MAX_MARKETS = 80;
-    /** The price levels of each band. From the middle outwards, orders trade, are cancelled, or stay open. */
+    /**
+     * The price levels in each band. There are three bands from the middle price outwards: for orders that trade,
+     * orders that are cancelled, and orders that stay open.
+     */
     static final int BAND_LEVELS = 2_500;
     static final int MAX_QUANTITY = 2_000;
 
     private static final int FIRST_ID = 4011;
     private static final int MAX_STANDING_QUANTITY = 100;
-    /** Both sides are equally likely, so only fees drain an account. These pay for over a billion orders. */
+    /**
+     * Buys and sells are equally likely, so only fees drain an account. These funds cover the fees of over a billion
+     * orders.
+     */
     private static final long MAKER_FUNDS = 1_000_000_000_000_000L;
     private static final long FUNDS_OF_ALL_TAKERS = 100 * MAKER_FUNDS;
 
@@ -95,7 +101,10 @@ record RealisticMarkets(long firstAccountId, int accounts, int markets)
         return MAKERS * (markets + 1) + 2 * takers();
     }
 
-    /** Its transfer id names asset and amount, so a later load finds it made and adds nothing. */
+    /**
+     * Returns the deposit with this index. Its transfer id contains the asset and the amount, so a later load's deposit
+     * is deduplicated and adds no funds.
+     */
     MarketSetup.Deposit deposit(final int index)
     {
         final int takerIndex = index - MAKERS * (markets + 1);

@@ -17,7 +17,8 @@ import java.util.function.ToLongFunction;
  * Spreads the load's mix over {@link RealisticMarkets}. Makers place every order that rests. A taker fills its maker's
  * order with an IOC order, which has an idempotency key as if it came from a gateway.
  * <p>
- * An order's random fields follow from its place in the run. So a retry, a cancel and a taker find them without state.
+ * An order's random fields are derived from its position in the run. A retry, a cancel and a taker can therefore
+ * recompute them, and nothing is stored.
  */
 final class RealisticOrderSender implements OrderSender
 {

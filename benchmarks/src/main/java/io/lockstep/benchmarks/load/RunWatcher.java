@@ -20,7 +20,7 @@ final class RunWatcher
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
-    /** Something has recovered once it has been normal for this long. */
+    /** A lag or a bystander counts as recovered once it has been normal for this long. */
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Map<String, LagSeries> lags = new LinkedHashMap<>();
@@ -58,7 +58,7 @@ final class RunWatcher
         recoveryTimeoutNs = TimeUnit.SECONDS.toNanos(options.recoveryTimeoutS);
     }
 
-    /** Waits until nothing lags, so that a run does not pay for the set-up or for the run before it. */
+    /** Waits until no process lags, so that a backlog from the set-up or the previous run does not affect this run. */
     void awaitCalm(final OrderTransport transport)
     {
         final long startNs = System.nanoTime();

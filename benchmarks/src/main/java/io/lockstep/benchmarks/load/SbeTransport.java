@@ -63,7 +63,10 @@ public final class SbeTransport extends NoOpListener implements OrderTransport
         return client.poll();
     }
 
-    /** Returns a strategy that sleeps until a response arrives. It does not work with a released client. */
+    /**
+     * Returns a strategy that sleeps until a response arrives. It needs the client's idle method, which the client of
+     * an older baseline lacks.
+     */
     public IdleStrategy newWakingIdleStrategy()
     {
         return new IdleStrategy()

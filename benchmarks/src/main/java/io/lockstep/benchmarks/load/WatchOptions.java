@@ -44,7 +44,9 @@ final class WatchOptions
             "snapshot yourself).")
     List<Path> snapshotTriggers = List.of();
 
-    /** The launcher knows this, and no status page does. */
+    /**
+     * Whether the exchange runs with the tuning overlay. The launcher passes it in, because no status page reports it.
+     */
     @Option(names = "--has-overlay", hidden = true, defaultValue = "unknown")
     String overlay;
 

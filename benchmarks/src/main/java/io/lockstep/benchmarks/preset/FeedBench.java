@@ -133,7 +133,7 @@ public final class FeedBench implements Callable<Integer>
         final ClosedLoopRun orders = newLoop(1, transport);
         transport.begin(newRunId(), orders);
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        // It ends with a whole pair, so that the next run finds an empty book.
+        // End only after a complete pair of orders, so that the next run finds an empty book.
         while (System.nanoTime() - endNs < 0 || 1 == publicNs.getTotalCount() % 2)
         {
             LockSupport.parkNanos(PAUSE_NS);

@@ -17,12 +17,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Adds readers of the feed to a transport, on its thread, so that neither path has an advantage. Orders must rest and
- * trade in turn, because each then makes one packet with one message.
+ * Adds feed readers to a transport. They run on the transport's thread, so that neither the private reports nor the
+ * public feed have a latency advantage. Orders must alternate between resting and trading, because each order then
+ * produces one packet with one message.
  */
 final class FeedTransport implements OrderTransport, FeedListener
 {
-    /** The orders that the slowest reader may lack, so that the rate is one that all readers can sustain. */
+    /** How many orders the slowest reader may lag behind. The limit keeps the rate to what all readers can sustain. */
     static final int MAX_IN_FLIGHT = 512;
 
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
@@ -76,7 +77,7 @@ final class FeedTransport implements OrderTransport, FeedListener
         return staleCount;
     }
 
-    /** The orders that the slowest reader lacks. */
+    /** The number of orders by which the slowest reader lags. */
     private long lag()
     {
         long sequence = Long.MAX_VALUE;

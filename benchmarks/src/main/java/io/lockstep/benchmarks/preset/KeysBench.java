@@ -112,7 +112,7 @@ public final class KeysBench implements Callable<Integer>
         for (int i = 0; i < samples; i++)
         {
             final long beginNs = System.nanoTime();
-            // The reason keeps two requests of one millisecond from being copies.
+            // A unique reason keeps two requests in the same millisecond from being treated as duplicates.
             final SignedHttpClient.Response reply =
                 http.postForm(admin, "/api/v1/admin/api-keys", "accountId=1&permissions=READ&reason=key-" + ++count);
             timesNs.recordValue(System.nanoTime() - beginNs);

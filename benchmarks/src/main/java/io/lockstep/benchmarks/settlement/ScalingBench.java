@@ -23,8 +23,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Measures the processor time of a trade as shards and store nodes are added. One machine cannot show the rate of many,
- * so the shards are written in turn, and each is charged with what a bridge of its own would use.
+ * Measures the processor time per trade as shards and store nodes are added. One machine cannot show the throughput of
+ * many, so the shards are written one after another. Each shard is charged the processor time that a dedicated bridge
+ * would use.
  */
 final class ScalingBench
 {
@@ -36,7 +37,7 @@ final class ScalingBench
     private final int trades;
     private final int rounds;
 
-    /** @param made holds this many trades. */
+    /** @param made the generator, whose journal holds {@code trades} trades. */
     ScalingBench(
         final SettlementConfiguration configuration, final TradeGenerator made, final int trades, final int rounds)
     {

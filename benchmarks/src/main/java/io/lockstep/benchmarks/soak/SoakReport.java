@@ -33,7 +33,10 @@ public final class SoakReport implements Callable<Integer>
         "Store lag in events", "Memory", "Heap in use", "Directory size",
         "Free disk", "Open files and sockets");
 
-    /** It tells how the exchange was set up, not how the run went, so it is only listed. */
+    /**
+     * This alert is about the exchange's configuration and not about the run, so it is listed but does not count as a
+     * failure.
+     */
     private static final String SET_UP_ALERT = "LockstepUnsafeDefault";
     private static final double MEGABYTE = 1 << 20;
 

@@ -55,8 +55,9 @@ public record Baseline(String classpath)
     }
 
     /**
-     * The class path on which this checkout's benchmark drives the baseline's client and node, through their released
-     * methods. A class that the baseline lacks, such as a helper of the set-up, comes from this checkout.
+     * Returns the class path on which this checkout's benchmark code runs against the baseline's client and node,
+     * calling only methods that they have released. A class that the baseline lacks, such as a set-up helper, is loaded
+     * from this checkout.
      */
     public String classpathUnder(final Class<?> benchmark)
     {
@@ -65,10 +66,11 @@ public record Baseline(String classpath)
     }
 
     /**
-     * Returns this baseline with a core benchmark that runs its newest feature level. That of releases up to 0.7.0 runs
-     * level 0. Only the classes that open its market are replaced, because the others depend on the core's internals.
+     * Returns a baseline whose core benchmark runs at the baseline's newest feature level. The core benchmark of
+     * releases up to 0.7.0 runs at level 0, so the classes that open its market are replaced with this checkout's. Its
+     * other classes are kept, because they depend on the internals of the baseline's core.
      *
-     * @param folder receives those classes.
+     * @param folder receives the replacement classes.
      */
     Baseline atNewestLevel(final Path folder) throws IOException
     {

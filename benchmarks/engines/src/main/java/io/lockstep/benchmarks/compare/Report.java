@@ -30,7 +30,10 @@ final class Report
     private static final String END = "<!-- End of what is made. -->\n";
     private static final Map<String, String> KINDS = new LinkedHashMap<>();
     private static final Map<Part, String> GROWTH = new LinkedHashMap<>();
-    /** The page has each workload, and one row for each statement of the text below its table. */
+    /**
+     * The rows that the documentation page shows: one for each workload, and one to support each statement in the text
+     * below the table.
+     */
     private static final Set<String> PUBLISHED_ROWS = Set.of(
         "deep-1m", "pairs-100", "single-1m", "trade-heavy", "sweep-100000", "deep-1m, no prefetch",
         "trade-heavy, random ids", "trade-heavy, events disabled", "single-1m, FOK order, p50 / p99 / p99.9");

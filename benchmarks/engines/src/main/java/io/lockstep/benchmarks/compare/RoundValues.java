@@ -7,7 +7,10 @@ import java.util.Locale;
 /** The values of one measurement, one per round and at least one. Immutable. */
 public final class RoundValues
 {
-    /** Half of the loss that must be found, so that noise rarely moves a result to the wrong side. */
+    /**
+     * A slowdown above 5 % counts as a regression. That is half of the slowdown that must be detected, so noise rarely
+     * moves a result to the wrong side of the threshold.
+     */
     private static final double TOLERANCE = 1.05;
     /** Noise alone exceeds this many standard errors in under 1 % of the runs with five rounds. */
     private static final double STANDARD_ERRORS = 4;
@@ -49,8 +52,9 @@ public final class RoundValues
     }
 
     /**
-     * The median in bold, and its 95 % interval. That lies between two of the sorted values, whatever their
-     * distribution. Fewer than six values cannot give 95 %, and the brackets then hold the minimum and the maximum.
+     * Formats the median in bold, followed by its 95 % confidence interval in brackets. The bounds are two of the
+     * sorted values, so no distribution is assumed. Fewer than six values cannot give 95 % confidence, and the brackets
+     * then hold the minimum and the maximum.
      */
     public String withInterval()
     {
@@ -61,7 +65,10 @@ public final class RoundValues
             median(), sorted[outside], sorted[sorted.length - 1 - outside]);
     }
 
-    /** Each value is below the true median with a chance of a half, so their number is binomial. */
+    /**
+     * Each value is below the true median with probability 0.5, so the number of values below it is binomially
+     * distributed.
+     */
     private static int countOutsideInterval(final int count)
     {
         double logChance = -count * Math.log(2);

@@ -13,8 +13,9 @@ import java.util.List;
 public final class InstructionCounter
 {
     /**
-     * The options of a JVM that counts. The compilers work while their caller waits, so the same calls give the same
-     * code. That code is for one instruction set, whatever else the processor has. No timer stops the thread.
+     * The JVM options that make instruction counts repeatable. JIT compilation blocks the calling thread, so the same
+     * calls give the same machine code. That code targets a fixed instruction set (AVX2), whatever else the processor
+     * supports. Periodic safepoints are disabled.
      */
     public static final List<String> JVM_OPTIONS = List.of(
         "-Xbatch", "-XX:+TieredCompilation", "-XX:TieredStopAtLevel=4", "-XX:UseAVX=2",
@@ -68,7 +69,7 @@ public final class InstructionCounter
         final Process compiler;
         try
         {
-            // Without a red zone, because pushfq writes below the stack pointer.
+            // Compile without a red zone, because pushfq writes below the stack pointer and would overwrite it.
             compiler = new ProcessBuilder(
                 "cc", "-O1", "-mno-red-zone", "-shared", "-fPIC", "-x", "c", "-o", library.toString(), "-")
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -101,7 +102,8 @@ public final class InstructionCounter
     /**
      * Begins to count on the calling thread.
      *
-     * @param isCounting false during a warm-up. A branch in the caller would be deoptimised when it is first taken.
+     * @param isCounting false during a warm-up. It is a parameter because a branch in the caller would cause a
+     *     deoptimisation when it is first taken.
      */
     public static native void begin(boolean isCounting);
 

@@ -28,7 +28,10 @@ public final class InstructionProfile
     {
     }
 
-    /** Takes the counter's instructions. Call it at once, before compiled code is replaced. */
+    /**
+     * Attributes the counted instructions to methods. Call it right after counting, before the JIT replaces compiled
+     * code.
+     */
     public InstructionProfile()
     {
         final TreeMap<Long, Code> methods = new TreeMap<>();
@@ -67,7 +70,7 @@ public final class InstructionProfile
             .mapToLong(Map.Entry::getValue).sum() / total;
     }
 
-    /** One line for each method with at least one instruction for each command, the largest first. */
+    /** Returns a line for each method that averages at least one instruction per command, highest count first. */
     public List<String> lines(final int commands)
     {
         return counts.entrySet().stream().filter((method) -> method.getValue() >= commands)

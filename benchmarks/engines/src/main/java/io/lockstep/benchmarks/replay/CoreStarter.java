@@ -16,7 +16,10 @@ public final class CoreStarter
         return machine.genesis(chainId, newestLevel());
     }
 
-    /** The compiler would inline this release's constant, but this class also starts a baseline's core. */
+    /**
+     * Reads the newest feature level by reflection. javac would inline this release's constant, which is wrong when
+     * this class starts a baseline's core.
+     */
     public static int newestLevel()
     {
         try

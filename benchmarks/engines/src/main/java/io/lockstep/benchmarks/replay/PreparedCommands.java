@@ -32,7 +32,10 @@ final class PreparedCommands
     static final int WITHDRAW = 6;
     static final int CREATE_ACCOUNT = 7;
     static final int MOVE = 8;
-    /** The cluster time of the set-up. It is close to the first command's, because the core would notice a leap. */
+    /**
+     * The cluster time of the set-up. It is close to the first command's time, because the core would detect a large
+     * gap as a clock jump.
+     */
     static final long OPENING_TIME_NS = 1_699_999_999_000_000_000L;
 
     private static final int LONGS_PER_COMMAND = 6;

@@ -25,7 +25,10 @@ final class RunCounter
         this.timed = timed;
     }
 
-    /** Runs all commands, and returns the instructions per command by name. It prints the mix's methods as progress. */
+    /**
+     * Runs all commands, and returns the instructions per command, keyed by result name. As progress output, it prints
+     * the instructions per method for the sampled command mix.
+     */
     Map<String, Double> count()
     {
         try
@@ -34,7 +37,7 @@ final class RunCounter
         }
         catch (final IOException ex)
         {
-            // Not UncheckedIo, which exchange-core's process does not have.
+            // The UncheckedIo helper is not on the class path of exchange-core's process.
             throw new UncheckedIOException(ex);
         }
         final int begin = (timed.begin() + timed.end()) / 2;

@@ -21,7 +21,10 @@ public final class RunTimer implements UnaryOperator<String>
     public static final String RUN = "run";
     /** Requests service times by kind of command. Each includes the overhead of two clock reads. */
     public static final String LATENCY = "latency";
-    /** Requests the instructions per command, of the mix and by kind. Timed runs must have warmed the engine. */
+    /**
+     * Requests the instructions per command, for the whole command mix and for each kind of command. Timed runs must
+     * have warmed up the engine first.
+     */
     public static final String COUNT = "count";
 
     /** Allocation is measured over the last fifth of a run, when the tables have stopped growing. */

@@ -144,7 +144,10 @@ final class PipelineRun implements TimedRun
             .build());
     }
 
-    /** Waits until both engines have processed everything submitted, including risk releases, which lag the results. */
+    /**
+     * Waits until both engines have processed everything submitted. That includes the release of held funds, which the
+     * risk engine may finish after a command's result has been published.
+     */
     private void persist()
     {
         final CommandResultCode code =
