@@ -92,7 +92,8 @@ final class ExchangeSession extends NoOpListener implements AutoCloseable
         cancelQuotes(MarketAccounts.MAKER);
         for (final long accountId : MarketAccounts.farMakers(LiveMarket.MAX_BOOK_LEVELS))
         {
-            // They are created in this order. A rejected query, unlike a rejected cancel, is not recorded.
+            // The far makers are created in this order, so the first unknown account ends the loop. A query checks for
+            // the account, because a rejected cancel would be recorded and a rejected query is not.
             if (RejectCode.UNKNOWN_ACCOUNT == ask((exchange) -> exchange.queryBalances(accountId)))
             {
                 return;

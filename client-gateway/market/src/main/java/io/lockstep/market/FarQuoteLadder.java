@@ -12,7 +12,10 @@ final class FarQuoteLadder
 {
     /** The grid's spacing, as a fraction of the first mid price. It is at least one tick. */
     private static final double SPACING = 0.00005;
-    /** Bounds on the distance from the mid price, in reaches of the near ladder. Between them nothing moves. */
+    /**
+     * The bounds on the innermost quote's distance from the mid price, as multiples of the near ladder's outermost
+     * distance. While the distance is within them, no quote moves.
+     */
     private static final double MIN_GAP = 1.2;
     private static final double MAX_GAP = 2;
     /** A quote's size, as a fraction of the best quote's size. */
@@ -27,7 +30,10 @@ final class FarQuoteLadder
     private final ClientOrderIdGenerator orderIds;
     /** A ring: a grid point's slot is its number modulo the length. Null where the price would not be positive. */
     private final String[] ids;
-    /** The direction away from the mid price. A grid point's price is its number times this and the spacing. */
+    /**
+     * The sign of the direction away from the mid price. A grid point's price is its number times this sign times the
+     * spacing.
+     */
     private final int outwards;
     private long spacingTicks;
     private long innermost;

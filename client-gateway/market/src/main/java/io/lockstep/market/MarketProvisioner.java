@@ -28,7 +28,7 @@ final class MarketProvisioner
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketProvisioner.class);
     /** The highest instrument id, and so the least likely to be taken. */
     private static final int PROBE_INSTRUMENT_ID = 4_096;
-    /** A far maker gets this share of a house account's funds, so that the sum of all balances cannot overflow. */
+    /** A far maker gets a house account's funds divided by this, so that the sum of all balances cannot overflow. */
     private static final int FAR_MAKER_DIVISOR = 100;
 
     private final ExchangeSession session;

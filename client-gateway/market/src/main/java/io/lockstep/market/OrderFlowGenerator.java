@@ -50,7 +50,10 @@ final class OrderFlowGenerator
         books.forEach((book) -> book.build(orders));
     }
 
-    /** Trades once in a quoted market. The synthetic past of its candles ends at its first trade. */
+    /**
+     * Makes one trade in a market that has quotes. A market's first trade marks the end of its synthetic candle
+     * history.
+     */
     void open(final Market market, final Consumer<OrderCommand> orders)
     {
         books.stream().filter((book) -> book.market.equals(market))

@@ -17,7 +17,9 @@ final class ReplayBook
     /** Distance of the best quote as a fraction of the price. It grows to 2 % at the last level. */
     private static final double FIRST_DISTANCE = 0.0001;
     private static final double GROWTH = 1.8;
-    /** Size of the best quote, in smallest orders. Each level adds as much again. */
+    /**
+     * The size of the best quote, as a multiple of the minimum order size. Each deeper level is larger by that amount.
+     */
     private static final long QUOTE_ORDERS = 2_000;
     private static final long TAKER = MarketAccounts.TAKERS.get(0);
 
@@ -84,7 +86,7 @@ final class ReplayBook
     private void moveTo(final long ticks)
     {
         quotes.stream().filter((quote) -> !quote.isInPlace(ticks)).forEach(this::cancel);
-        // Fill the orders that the price has passed, however small the trade is.
+        // Sweep all resting orders at the prices that the market has moved through, however small the trade is.
         if (ticks > lastTicks)
         {
             sweep(Side.BUY, ticks - 1);
@@ -112,7 +114,8 @@ final class ReplayBook
         send(Action.QUOTE, MarketAccounts.MAKER, isTakerBuy ? Side.SELL : Side.BUY, ticks, orderLots, id);
         if (lots < orderLots)
         {
-            // A fill may be below the minimum notional, and so may an amended order, but a new order may not.
+            // A new order must meet the minimum notional, but an amended order and a fill need not. So the order was
+            // placed at the minimum size, and is now reduced.
             send(Action.AMEND, MarketAccounts.MAKER, null, 0, lots, id);
         }
         send(Action.TAKE, TAKER, isTakerBuy ? Side.BUY : Side.SELL, ticks, orderLots, orderIds.next());

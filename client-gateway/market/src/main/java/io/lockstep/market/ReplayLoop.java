@@ -14,7 +14,7 @@ final class ReplayLoop implements AutoCloseable
     /** Trades in flight before the loop waits for their responses. */
     private static final int MAX_BATCH = 64;
     private static final long REPORT_INTERVAL_MS = 10_000;
-    /** The house is topped up after trading as much as this many of its largest orders. */
+    /** The house accounts are topped up whenever they have traded the volume of this many maximum-size orders. */
     private static final double ORDERS_PER_TOP_UP = 2;
 
     private final ExchangeSession session;
@@ -55,7 +55,10 @@ final class ReplayLoop implements AutoCloseable
         fileTimeUs = firstUs;
     }
 
-    /** Quotes each market at its first price and trades once there, which gives a new market its past. */
+    /**
+     * Quotes each market at its first price and trades once there. That first trade gives a new market its synthetic
+     * candle history.
+     */
     void open()
     {
         session.cancelQuotes();
@@ -168,7 +171,7 @@ final class ReplayLoop implements AutoCloseable
         }
         if (session.takeOrderLost())
         {
-            // The order may have been applied after its cancel, and would then rest for ever.
+            // An order with an unknown outcome may have been applied after its cancel, and would then rest for ever.
             lostCount++;
             session.cancelQuotes();
             tracks.forEach((track) -> track.book().requote());

@@ -13,14 +13,19 @@ import java.util.Map;
 final class ReplayPlanner
 {
     private static final int MAX_SYMBOL_LENGTH = 16;
-    /** In minor units. Any other quote asset is taken to have as many minor units in a dollar as USDT. */
+    /**
+     * The minimum notional by quote asset, in minor units. Any other quote asset is assumed to have as many minor units
+     * per dollar as USDT.
+     */
     private static final Map<String, Long> MIN_NOTIONALS =
         Map.of("BTC", 10_000L, "XBT", 10_000L, "ETH", 100_000L, "BNB", 1_000_000L, "SOL", 1_000_000L);
     private static final long DEFAULT_MIN_NOTIONAL = 500_000_000;
-    /** The decimals that give a currency of small units about as many minor units in a dollar as USDT has. */
+    /** The scales for low-value currencies, chosen to give each about as many minor units per dollar as USDT has. */
     private static final Map<String, Integer> SMALL_UNIT_SCALES = Map.of(
         "IDR|VND", 4, "KRW|ARS|CLP|COP|NGN", 5, "JPY|INR|RUB|HUF|KZT|PKR", 6, "TRY|MXN|ZAR|THB|UAH|PHP|TWD|CZK", 7);
-    /** In whole quote coins: 10,000 of the largest orders, if the quote asset has all decimals. */
+    /**
+     * The value of 10,000 maximum-size orders in whole quote coins, if the quote asset has the full number of decimals.
+     */
     private static final double MAX_WORTH_AT_FULL_SCALE = 1e4 * Market.MAX_NOTIONAL / Market.powerOfTen(Asset.SCALE);
     /** Funds, as multiples of the minimum notional. */
     private static final double HOUSE_ORDERS = 400_000_000;
@@ -34,7 +39,7 @@ final class ReplayPlanner
     private static final double MAX_MANTISSA = 1e17;
 
     private final Map<String, Coin> coins = new HashMap<>();
-    /** Of the quote assets that get fewer than {@link Asset#SCALE} decimals. */
+    /** The scales of the quote assets that get fewer than {@link Asset#SCALE} decimals. */
     private final Map<String, Integer> quoteScales = new HashMap<>();
 
     private ReplayPlanner()
@@ -65,8 +70,9 @@ final class ReplayPlanner
     }
 
     /**
-     * An order is limited in minor units, so with all decimals the largest is worth only some thousand dollars in KRW.
-     * Fewer decimals raise that limit, but round the quantities more, so only a file with large rows gets them.
+     * An order's maximum value is fixed in minor units, so with the full number of decimals a KRW order is worth at
+     * most a few thousand dollars. Fewer decimals raise that limit but round quantities more, so the scale is reduced
+     * only for a file with large rows.
      */
     private void chooseQuoteScale(final SymbolHistory history)
     {
@@ -127,7 +133,7 @@ final class ReplayPlanner
         final int quoteScale = quoteScale(symbol);
         int priceScale = priceDecimals(symbol, statistics);
         int quantityScale = Math.min(Math.min(statistics.quantityDecimals(), base.scale()), quoteScale - priceScale);
-        // A file of round numbers does not mean that bots should get a coarse tick or lot.
+        // Add decimals if the file has only round numbers, so that bots do not get a coarse tick or lot.
         while (priceScale + quantityScale < quoteScale && low * Market.powerOfTen(priceScale) < MIN_TICKS)
         {
             priceScale++;

@@ -145,7 +145,7 @@ final class ReplayRules
             return "use a new --dir, where " + market.quote() + " is created with fewer decimals and larger orders";
         }
         final int digits = (int)Math.ceil(Math.log10(row.quantity().doubleValue() / most.doubleValue()));
-        // As an amount of the quote asset, a quantity below the price would buy less than one coin.
+        // The volume may be in the quote asset only if it exceeds the price. Otherwise it would buy less than one coin.
         final boolean mayCountQuote = row.quantity().compareTo(row.high()) > 0;
         final String part = "--contract-size " + BigDecimal.ONE.movePointLeft(Math.max(1, digits)).toPlainString();
         return mayCountQuote ?

@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
  */
 final class TradeFeed implements AutoCloseable
 {
-    /** A candle has three legs, and each gets one step for this much of the candle's length. */
+    /**
+     * A candle's price path has three legs: from the open through both extremes to the close. Each leg gets one step
+     * per this much of the candle's length.
+     */
     private static final long STEP_US = TimeUnit.SECONDS.toMicros(12);
     private static final int MAX_STEPS_PER_LEG = 20;
 

@@ -68,7 +68,8 @@ final class TradingLoop
             sendUnsent();
             if (session.takeOrderLost())
             {
-                // The order may have been applied after its cancel, and would then rest for ever.
+                // An order with an unknown outcome may have been applied after its cancel, and would then rest for
+                // ever.
                 unsent.clear();
                 begin();
             }

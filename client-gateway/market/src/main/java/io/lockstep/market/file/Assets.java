@@ -11,7 +11,7 @@ final class Assets
     static final String FIAT = "USD|EUR|GBP|TRY|BRL|JPY|CAD|CHF|AUD|NZD|KRW|INR|MXN|ZAR|PLN|SGD|" +
         "AED|ARS|CLP|COP|CZK|DKK|HKD|HUF|IDR|KZT|MYR|NGN|NOK|PHP|PKR|RUB|SEK|THB|TWD|UAH|VND";
     static final String STABLECOINS = "USDT|USDC|FDUSD|TUSD|BUSD|DAI";
-    /** Assets that tell the two readings of a name apart, as BTC does in BTCBUSD. */
+    /** Known base assets. They decide between two ways to split a symbol, as BTC does for BTCBUSD. */
     static final Set<String> KNOWN_BASES = Set.of((
         "AAVE ADA ALGO APE APT AR ARB ATOM AVAX BAT BCH BNB BNT BTC CRV DAI DASH DGB DOGE DOT EOS ETC ETH EUR FET " +
         "FIL FTM FTT GBP GMT GRT HBAR ICP INJ LINK LTC LUNA MANA MATIC NEAR NEO OP PAXG PEPE POL QNT SAND SHIB SOL " +

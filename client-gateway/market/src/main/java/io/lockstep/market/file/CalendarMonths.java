@@ -16,7 +16,10 @@ final class CalendarMonths
     private static final long DAY_US = TimeUnit.DAYS.toMicros(1);
     private static final double MEAN_MONTH_US = 30.44 * DAY_US;
     private static final long MAX_DEVIATION_US = 3 * DAY_US;
-    /** Equal steps in this range are an interval of their own. Business quarters often have 91 days each. */
+    /**
+     * Equal gaps within this range of days are a fixed interval, and not calendar months. The range ends at 90, because
+     * business quarters often have 91 days each.
+     */
     private static final int MIN_FIXED_DAYS = 20;
     private static final int MAX_FIXED_DAYS = 90;
 
@@ -27,7 +30,8 @@ final class CalendarMonths
     /** The number of months that the gaps between the times suggest; 0 if they suggest none. */
     static long inGaps(final List<Long> times)
     {
-        // A last row with a live price comes sooner, and a missing candle doubles a gap.
+        // Ignore the last row, which comes early if it holds a live price. Use the shortest gap, because a missing
+        // candle doubles a gap.
         final int count = times.size() > 3 ? times.size() - 1 : times.size();
         final long[] gaps = IntStream.range(1, count).mapToLong((i) -> times.get(i) - times.get(i - 1))
             .filter((gap) -> gap >= shortestUs(1)).sorted().toArray();
@@ -63,7 +67,10 @@ final class CalendarMonths
         return inGaps(days.stream().map((day) -> (day.toEpochDay() + daysToTurn(day)) * DAY_US).toList());
     }
 
-    /** Candles may run from one 28th to the next, but last business days can also share their day of the month. */
+    /**
+     * Whether most times lie around the turn of a month. Times that all share one day of the month, such as the 28th,
+     * count only if each could be its month's last business day.
+     */
     static boolean areAroundTurns(final List<Long> times)
     {
         final List<LocalDate> days = daysNearTurns(times);
@@ -78,7 +85,9 @@ final class CalendarMonths
             1 == times.stream().map((timeUs) -> TimeZones.nearestDay(timeUs).getDayOfMonth()).distinct().count();
     }
 
-    /** Whether no more than a weekend and one holiday follow the day in its month. */
+    /**
+     * Whether the day can be its month's last business day: at most a weekend and one holiday follow it in that month.
+     */
     private static boolean mayEndMonth(final LocalDate day)
     {
         return daysToTurn(day) > 0 && day.datesUntil(day.plusDays(daysToTurn(day))).skip(1)
@@ -113,8 +122,8 @@ final class CalendarMonths
     }
 
     /**
-     * As {@link #areLastBusinessDays}, for times late in the day. A month in Hong Kong also begins at 16:00 on a last
-     * day, so one time must lie on the Friday before a month ends on a weekend.
+     * As {@link #areLastBusinessDays}, for times late in the day. A month in Hong Kong also starts late on a last day,
+     * at 16:00 UTC. To rule that out, at least one time must lie on the Friday before a month that ends on a weekend.
      */
     static boolean areClosingHours(final List<Long> times)
     {
@@ -129,7 +138,7 @@ final class CalendarMonths
         return daysToTurn(day) > 0 && day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0;
     }
 
-    /** Moves a time in a month's last days to the next month's first. */
+    /** Moves a time in the last days of a month to the first day of the next month. */
     static long toMonthEnd(final long timeUs, final int lastDays)
     {
         final LocalDate day = TimeZones.nearestDay(timeUs);
@@ -142,13 +151,19 @@ final class CalendarMonths
         return times.stream().map(TimeZones::nearestDay).filter((day) -> daysToTurn(day) >= -MAX_SHIFT_DAYS).toList();
     }
 
-    /** Counts forward from a month's last days, and back from all others. */
+    /**
+     * The days until the first of a month: positive in a month's last days, which count towards the next month, and
+     * otherwise zero or negative.
+     */
     private static long daysToTurn(final LocalDate day)
     {
         return day.plusDays(MAX_SHIFT_DAYS).withDayOfMonth(1).toEpochDay() - day.toEpochDay();
     }
 
-    /** A candle lasts until the next, even if that waits for a business day, but not through a missing one. */
+    /**
+     * A candle lasts until the next one starts, even if that start is delayed to a business day. If the next candle is
+     * missing, the candle has its calendar length.
+     */
     static long lengthUs(final long startUs, final long months, final long gapUs)
     {
         final long lengthUs = plus(startUs, months) - startUs;

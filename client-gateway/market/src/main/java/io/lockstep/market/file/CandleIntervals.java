@@ -8,7 +8,7 @@ import java.util.TreeMap;
 final class CandleIntervals
 {
     private static final int MAX_GAPS = 1_000;
-    /** So many equal gaps in a row are an interval of their own, and no pause in trading. */
+    /** This many consecutive equal gaps count as a candle interval, and not as pauses in trading. */
     private static final int MIN_RUN = 10;
     private static final double MAX_STRAY_SHARE = 0.1;
     private static final double MIN_NOTED_RATIO = 1.5;
@@ -57,8 +57,8 @@ final class CandleIntervals
     }
 
     /**
-     * The shortest gap, unless it is a stray one, as where daylight saving time begins or the last row is a live price.
-     * Returns {@link Long#MAX_VALUE} if there is no gap.
+     * Returns the shortest gap, ignoring outliers such as the start of daylight saving time or a last row with a live
+     * price. Returns {@link Long#MAX_VALUE} if there is no gap.
      */
     long lengthUs()
     {
@@ -98,7 +98,7 @@ final class CandleIntervals
             throw first.source().failure(regular.firstLine, "is only " + FileReport.length(regular.lengthUs) +
                 " before the next candle, which is too close for --interval " + given.name());
         }
-        // A run of equal gaps gets a note of its own.
+        // Skip gaps that occur in runs, because report() adds a separate note for those.
         if (regular.lengthUs >= MIN_NOTED_RATIO * given.lengthUs() && 0 == regular.countInRuns)
         {
             report.note(first.line(), total + 1, "about " + FileReport.length(regular.lengthUs) +
@@ -114,7 +114,7 @@ final class CandleIntervals
      */
     void report(final long candleUs, final String length, final FileReport report)
     {
-        // A note keeps the line that it is given first.
+        // Sort by line, because a note keeps the first line number that it is given.
         for (final Gap gap : gaps.values().stream().sorted(Comparator.comparingLong((it) -> it.firstLine)).toList())
         {
             if (gap.lengthUs < candleUs)

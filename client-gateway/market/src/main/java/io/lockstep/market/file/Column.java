@@ -8,8 +8,8 @@ import java.util.Locale;
 enum Column
 {
     /**
-     * CoinAPI's time_open is the first trade, CoinMarketCap's timestamp the close and Upbit's the last trade, so their
-     * other times come first.
+     * The names are in order of preference. CoinAPI's time_open is the time of the first trade, CoinMarketCap's
+     * timestamp is the close, and Upbit's is the last trade, so those sources' other time columns are listed first.
      */
     TIME("timeperiodstart", "opentime", "timeopen", "candledatetime", "timestamp", "transacttime", "tradetime", "unix",
         "datetime", "time", "ts", "date", "unixtimestamp", "unixtime", "epoch", "createdtime", "createdat", "starttime",
@@ -25,7 +25,10 @@ enum Column
     HIGH("high", "highprice", "pricehigh", "h"),
     LOW("low", "lowprice", "pricelow", "l"),
     CLOSE("close", "closeprice", "priceclose", "closingprice", "last", "c"),
-    /** A file of futures that has one of the first two counts contracts in its qty or size. */
+    /**
+     * baseqty and homenotional are listed first, because a futures file that has either counts contracts in its qty or
+     * size column.
+     */
     QUANTITY("baseqty", "homenotional", "quantity", "qty", "size", "basevolume", "volume", "vol", "amount",
         "basequantity", "baseamount", "baseassetvolume", "volumebase", "volumefrom", "volumetraded", "realvolume",
         "totalvolume", "candleacctradevolume", "tickvolume", "tickvol", "sz", "v", "q"),

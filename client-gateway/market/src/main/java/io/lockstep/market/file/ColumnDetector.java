@@ -79,7 +79,8 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
                 if (base != layout.indexes().getOrDefault(Column.QUANTITY, base) &&
                     !chosen.contains(Column.TAKER_BUY_QUANTITY))
                 {
-                    // It counts what the column that was replaced counts.
+                    // Drop the taker buy volume, because it is in the unit of the quantity column that was just
+                    // replaced.
                     indexes.remove(Column.TAKER_BUY_QUANTITY);
                 }
                 final ColumnLayout paired = with(indexes, ", and from the price between two volumes");
@@ -95,7 +96,10 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         return layout;
     }
 
-    /** Finds the coins beside the contracts, and makes them the second volume, as in Binance's own files. */
+    /**
+     * Finds the column with the volume in coins next to a volume in contracts, and makes it the second volume, as in
+     * Binance's own files.
+     */
     ColumnLayout withCoinColumn(final BigDecimal contractUsd)
     {
         for (final int index : IntStream.range(0, layout.titles().size()).filter(this::isFree).toArray())
@@ -207,7 +211,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         return decides ? VolumeConverter.quotePerUnit(first, second, low(row), high(row)) : null;
     }
 
-    /** Of the rows that have both volumes; NaN if there are none. */
+    /** The share of rows with one of these pairings, among the rows that have both volumes; NaN if there are none. */
     private double share(final Pairing... pairings)
     {
         final List<TextRow> rows = rowsWithBothVolumes();
@@ -227,7 +231,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
     ColumnLayout withEpochTime(final DateOrder order)
     {
         final int chosen = layout.indexes().get(Column.TIME);
-        // Beside an open time, a time that is an hour later is the close.
+        // Keep an open time: an epoch time an hour later would be the close, and not the same time in another zone.
         if (layout.has(Column.DATE) || layout.title(Column.TIME).matches("(?i).*(open|start|utc).*") ||
             layout.hasEndTimes() || parser.isNumber(sample.get(0).cell(chosen)))
         {
@@ -254,7 +258,10 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         }
     }
 
-    /** Finds a side under a vague title, and tells the maker's side, which Coinbase gives, from the taker's. */
+    /**
+     * Finds a side column with a vague title, and decides whether it gives the taker's side or, as at Coinbase, the
+     * maker's.
+     */
     ColumnLayout withSide(final TextSource source, final DateOrder order)
     {
         if (layout.hasCandles() || layout.has(Column.IS_BUYER_MAKER) || layout.has(Column.MAKER_SIDE))
@@ -272,7 +279,8 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         }
         if (!indexes.containsKey(Column.SIDE) && isFromBitstamp(source))
         {
-            // Its type is 0 if the taker buys, and 1 if the taker sells. Other sources number the sides differently.
+            // Bitstamp's type is 0 if the taker buys, and 1 if the taker sells. Other sources number the sides
+            // differently.
             find((i) -> "type".equalsIgnoreCase(layout.titles().get(i)), Set.of("0", "1")::contains)
                 .forEach((i) -> indexes.putIfAbsent(Column.IS_BUYER_MAKER, i));
         }
@@ -315,7 +323,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         }
         catch (final IllegalArgumentException ex)
         {
-            // The scan reports the row.
+            // The full scan of the file reports the invalid row later.
             return new PriceChanges(0, 0);
         }
         int changes = 0;

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param titles the cells of the header; empty if the file has none.
  * @param width the number of cells of a complete row.
- * @param origin completes "columns from".
+ * @param origin how the columns were found. The report prints it after the words "columns from".
  */
 record ColumnLayout(Map<Column, Integer> indexes, List<String> titles, int width, String origin)
 {

@@ -100,7 +100,7 @@ record ColumnsOption(Map<Column, Integer> inOrder, int count, Map<Column, String
         return column;
     }
 
-    /** The layout of the positional form, after some columns to ignore. */
+    /** Returns the layout for the positional form. The first {@code margin} columns are skipped. */
     ColumnLayout layout(final int margin, final List<String> titles, final int width, final String origin)
     {
         final Map<Column, Integer> indexes = new EnumMap<>(Column.class);

@@ -21,7 +21,10 @@ final class EndTimeConverter
     private final long gridUs;
     /** The length of a candle in calendar months; 0 if the candles do not follow the calendar. */
     private final long months;
-    /** So many of a month's last days stand for its end, because each may be its last business day. */
+    /**
+     * A time within this many last days of a month is treated as the month's end, because any of them may be its last
+     * business day.
+     */
     private final int lastDays;
 
     private EndTimeConverter(final long candleUs, final boolean isDeclared, final long months, final int lastDays)
@@ -63,7 +66,7 @@ final class EndTimeConverter
         }
         if (businessMonths > 0 && CalendarMonths.areClosingHours(sample))
         {
-            // Taken alone, most of these times look like starts.
+            // Treat the times as declared ends, because most of them would individually be taken for starts.
             return new EndTimeConverter(candleUs, true, businessMonths, CalendarMonths.MAX_SHIFT_DAYS);
         }
         final long months = null == given ? CalendarMonths.inGaps(sample) : given.months();
@@ -115,7 +118,10 @@ final class EndTimeConverter
         return row.withTime(startUs - slackUs <= previousEndUs ? previousEndUs : startUs);
     }
 
-    /** Rows from another source may have been appended. */
+    /**
+     * Whether a time is a candle's start although the file gives ends. That happens if rows from another source were
+     * appended.
+     */
     private boolean isStart(final long timeUs)
     {
         return !isDeclared && 0 == timeUs % gridUs && endUs(timeUs) == timeUs;

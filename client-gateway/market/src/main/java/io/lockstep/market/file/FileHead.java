@@ -41,7 +41,8 @@ record FileHead(char separator, TextRow header, boolean isHeaderKnown, String ti
             }
             catch (final ToolException ex)
             {
-                // Another separator may still fit. If this one does, the scan meets the fault again.
+                // Try the next separator. If this separator turns out to be right, the full scan reports the error
+                // again.
                 failure = ex;
                 isIntact = false;
             }
@@ -83,7 +84,10 @@ record FileHead(char separator, TextRow header, boolean isHeaderKnown, String ti
         }
     }
 
-    /** A time without a candle. Years of them can precede a listing, and would crowd all evidence out of the sample. */
+    /**
+     * Whether a row has a time but no candle. Years of such rows can precede a listing, and would fill the sample
+     * without showing the format.
+     */
     private static boolean isEmptyPeriod(final TextRow row)
     {
         return row.fieldCount() >= MIN_CANDLE_COLUMNS && row.cells().stream().skip(MAX_TIME_COLUMNS)

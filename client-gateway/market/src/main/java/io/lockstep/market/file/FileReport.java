@@ -45,7 +45,10 @@ final class FileReport
         timeForms.add(form);
     }
 
-    /** @param reason continues "3 rows". It must not vary with the row, because each reason is kept. */
+    /**
+     * @param reason printed after a count such as "3 rows". It must not vary with the row, because every distinct
+     *     reason is stored.
+     */
     void skip(final long line, final String reason)
     {
         skipped.computeIfAbsent(reason, (key) -> new Tally(format.source().place(line))).count++;
@@ -58,7 +61,7 @@ final class FileReport
         skipped.computeIfAbsent("with a fault", (key) -> new Tally(format.source().place(line) + ": " + cause)).count++;
     }
 
-    /** @param leftOut continues "--skip-bad-rows leaves out". */
+    /** @param leftOut printed after the words "--skip-bad-rows leaves out". */
     void requireSkipping(final long line, final String cause, final String leftOut)
     {
         if (!options.isSkippingBadRows())
@@ -147,7 +150,10 @@ final class FileReport
         return "; the times are the candles' ends" + (isGiven ? "" : " (for starts, say --start-times)");
     }
 
-    /** No value tells a candle that is stamped exactly at its end from one that is stamped at its start. */
+    /**
+     * Says that the times were taken as starts. The values alone cannot show whether a time on a candle boundary is the
+     * start or the end.
+     */
     private String startsRemark()
     {
         final ColumnLayout layout = format.layout();
@@ -163,11 +169,11 @@ final class FileReport
         final String remark = "; taken as the candles' starts";
         if (title.isEmpty() || layout.origin().equals("--columns"))
         {
-            // The list cannot join a date to a close time.
+            // A positional --columns list cannot combine a date column with a close time, so give no hint then.
             return remark +
                 (layout.has(Column.DATE) ? "" : " (for ends, list all columns in --columns, with close_time for time)");
         }
-        // Another time column would become the start.
+        // If the file has another time column, the hint must exclude it, or it would be read as the start time.
         final boolean hasOtherTime =
             HeaderParser.normalise(layout.titles()).stream().filter(Column.TIME.names()::contains).count() > 1;
         final String columns = (hasOtherTime ? "time=-," : "") + "close_time=" + layout.name(Column.TIME);

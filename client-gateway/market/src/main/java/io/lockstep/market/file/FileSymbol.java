@@ -170,7 +170,10 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         return this;
     }
 
-    /** BTC_USDT at 95,000 does, but Upbit's BTC-USDT at 0.00001 does not. */
+    /**
+     * Whether a symbol's price proves that the base asset is written first. BTC_USDT at 95,000 proves it, but Upbit's
+     * BTC-USDT at 0.00001 does not.
+     */
     private static boolean provesBaseFirst(final String otherCell, final ToDoubleFunction<String> prices)
     {
         return otherCell.matches("(?i)(" + Assets.DEAR_COINS + ")[-_/]?(USD|" + Assets.STABLECOINS + ")") &&
@@ -182,7 +185,10 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         return HeaderParser.normalise(head.titles()).containsAll(List.of("quotevolume", "weightedaverage"));
     }
 
-    /** The price rules out a column that someone has rewritten as BTC-USDT. */
+    /**
+     * Whether the symbol is in Upbit's notation, with the quote asset first. A high price shows that someone has
+     * rewritten the column as BTC-USDT, and rules that out.
+     */
     private boolean isUpbitMarket(final double price, final FileHead head)
     {
         return HeaderParser.normalise(head.titles()).contains("candledatetime") &&
@@ -217,7 +223,9 @@ record FileSymbol(Symbol symbol, String origin, String cell, SymbolParser parser
         return Order.BASE_FIRST;
     }
 
-    /** Whether the coin of a pair such as USDC_SOL can have cost so much of its money. */
+    /**
+     * Whether the price is plausible if the pair is written quote first, as USDC_SOL is for the price of SOL in USDC.
+     */
     private static boolean mayCost(final Symbol symbol, final double price)
     {
         if (symbol.quote().matches(Assets.DEAR_COINS))

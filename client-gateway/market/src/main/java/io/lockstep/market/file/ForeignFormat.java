@@ -3,7 +3,10 @@ package io.lockstep.market.file;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The formats that are recognised by their first bytes but not read, each with the way to a file that is. */
+/**
+ * The file formats that are recognised by their first bytes but not supported. Each has advice on converting it to a
+ * supported format.
+ */
 enum ForeignFormat
 {
     FEATHER("ARROW1|FEA1", "a Feather file", "read_feather", null),

@@ -113,7 +113,8 @@ final class FormatDetector
         final Function<TextRow, Double> decision = (row) ->
             null == options.select() || layout.cell(row, Column.SYMBOL).equalsIgnoreCase(options.select()) ?
             detector.quotePerUnit(row) : null;
-        // No row of a stablecoin decides. Only candles have swapped titles, so other files are spared a second pass.
+        // For a stablecoin no row is decisive, so the search reads the whole file. Only candle files have swapped
+        // titles, so other files use just the sample.
         return layout.hasCandles() && layout.hasHeader() ? Objects.requireNonNullElse(search(decision), 0.0) :
             head.sample().stream().map(decision).filter(Objects::nonNull).findFirst().orElse(0.0);
     }
@@ -160,7 +161,8 @@ final class FormatDetector
         }
         if (!isNamed(Column.QUANTITY, Column.SIGNED_QUANTITY))
         {
-            // These options convert the column that the header calls the volume, so it must stay.
+            // --volume-in quote and --contract-size apply to the column that the header calls the volume, so with
+            // either option that column must not be replaced.
             if (VolumeAsset.QUOTE != options.volumeAsset() && null == options.contractSize())
             {
                 final BigDecimal contractUsd = ContractNameParser.contractUsd(source, symbol);
@@ -283,7 +285,10 @@ final class FormatDetector
         return search((row) -> CellParser.provenDateOrder(layout.time(row)));
     }
 
-    /** Returns the first answer of any row. Without one, it throws the ambiguity that was met, or returns null. */
+    /**
+     * Returns the first non-null result of the function over all rows. If there is none, it throws the ambiguity that a
+     * row raised, or else returns null.
+     */
     private <T> T search(final Function<TextRow, T> question)
     {
         try (TextRowReader reader = TextRowReader.open(source, head.separator()))

@@ -234,14 +234,18 @@ final class HeaderParser
                 otherAsset = i;
             }
         }
-        // The user may have given the base asset another name.
+        // Take the other asset's volume as the base volume, because the user's symbol may name the base asset
+        // differently.
         if (hasQuote && otherAsset >= 0 && !names.contains("basequantity"))
         {
             names.set(otherAsset, "basequantity");
         }
     }
 
-    /** pandas leaves its index unnamed, and yfinance writes Price above it. A trade's id can look like a time. */
+    /**
+     * Whether the first column is a pandas index of times. pandas leaves its index unnamed, and yfinance writes Price
+     * above it. In a file of trades the title must fit too, because a trade id can look like a time.
+     */
     private boolean hasTimeIndex(final boolean hasCandles, final List<TextRow> sample)
     {
         return !sample.isEmpty() && !indexes.containsValue(0) && !chosen.containsKey(Column.TIME) &&

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The sources that a header gives away. Each quotes coins in dollars, unless its user chooses another currency. */
+/**
+ * The data sources that can be recognised from their header. Each quotes coins in dollars, unless its user chooses
+ * another currency.
+ */
 enum KnownSource
 {
     /** CoinMarketCap, CoinGecko and their like. */
@@ -28,7 +31,7 @@ enum KnownSource
         return !head.ticker().isEmpty() ? YAHOO : Arrays.stream(values())
             .filter((source) -> source.titles.stream().allMatch(
             (title) -> names.stream().anyMatch(title.asMatchPredicate())))
-            // Others have these titles too, but write their start time as a number.
+            // Other sources use FTX's titles too, but write their start time as a number.
             .filter((source) -> FTX != source ||
             head.sample().stream().anyMatch((row) -> row.cell(names.indexOf("starttime")).endsWith("+00:00")))
             .findFirst().orElseThrow();

@@ -15,7 +15,10 @@ final class LayoutMatcher
     /** Most candles have a far smaller ratio of high to low. */
     private static final double MAX_CANDLE_RANGE = 2;
     private static final double MAX_SPREAD = 0.01;
-    /** Two volumes that differ by the price are no accident, so their shape wins although a few rows do not fit. */
+    /**
+     * Two volumes whose ratio is the price are strong evidence, so their layout wins if this percentage of the rows
+     * fits.
+     */
     private static final int MIN_PAIRED_PERCENT = 90;
     /** In order of preference, where two fit equally many rows. */
     private static final List<Shape> SHAPES = List.of(
@@ -149,7 +152,7 @@ final class LayoutMatcher
                 sample.stream().filter((row) -> value(layout, row, Column.QUANTITY) > 0).toList();
             if (traded.isEmpty())
             {
-                // Nothing shows that two volumes belong together.
+                // Without any volume, nothing can confirm a layout with two volumes.
                 return !layout.has(Column.QUOTE_QUANTITY);
             }
             return layout.indexes().get(Column.QUANTITY) == layout.width() - 1 || !traded.stream().allMatch((row) ->

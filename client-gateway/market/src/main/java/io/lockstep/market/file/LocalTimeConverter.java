@@ -41,7 +41,10 @@ final class LocalTimeConverter
         return previousUs;
     }
 
-    /** The first pass that is not before a time, or else the second. */
+    /**
+     * Converts a local time that may occur twice. Returns its first occurrence, or the second if the first is before
+     * the bound.
+     */
     long notBeforeUs(final long localUs, final long boundUs)
     {
         return firstUs(localUs) >= boundUs ? firstUs(localUs) : secondUs(localUs);

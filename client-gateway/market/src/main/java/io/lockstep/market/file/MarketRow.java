@@ -58,7 +58,7 @@ public record MarketRow(
             Objects.equals(takerBuyQuantity, other.takerBuyQuantity);
     }
 
-    /** Whether more trades can have turned the other candle into this one. */
+    /** Whether this candle can be a later version of the other, after more trades. */
     boolean completes(final MarketRow other)
     {
         final int growth = quantity.compareTo(other.quantity);

@@ -19,7 +19,7 @@ final class MarketRowReader implements RowStream
     private static final long MINUTE_US = 60 * SECOND_US;
     private static final int MAX_MARKET_DECIMALS = 8;
     private static final int MAX_CACHED_SYMBOLS = 1_000;
-    /** The most by which an open that no row confirms may lie outside its candle's range. */
+    /** How far an open may lie outside its candle's range, as a fraction, if the previous close does not confirm it. */
     private static final double MAX_OPENING_GAP = 0.02;
     private static final BigDecimal QUARTER = new BigDecimal("0.25");
     private static final String NO_SIDE = "without a side, where an uptick is a buy";
@@ -280,7 +280,10 @@ final class MarketRowReader implements RowStream
             roundQuantity(quantity), null == takerBuyQuantity ? null : roundQuantity(takerBuyQuantity));
     }
 
-    /** Investing.com's files count coins, but have stretches in dollars. From another source, it is the user's call. */
+    /**
+     * Whether the volume is too large to be in coins. Investing.com's files count coins but have stretches in dollars,
+     * which are converted. For any other source this throws, so that the user decides.
+     */
     private boolean isTooLargeForCoins(final BigDecimal volume, final BigDecimal price, final Symbol symbol)
     {
         final double maxWorth = format.volume().maxWorth();
@@ -334,7 +337,7 @@ final class MarketRowReader implements RowStream
         }
         catch (final IllegalArgumentException ex)
         {
-            // The neighbour is reported in its turn.
+            // The invalid neighbouring row is reported when it is read itself.
             return false;
         }
     }
@@ -357,7 +360,7 @@ final class MarketRowReader implements RowStream
         return null == other ? Double.NaN : parser.approximate(layout.cell(other, column));
     }
 
-    /** It counts what the volume counts, so it is converted by the same factor. */
+    /** The taker buy volume has the same unit as the volume, so it is converted by the same factor. */
     private BigDecimal takerBuyQuantity(final BigDecimal volume, final BigDecimal quantity)
     {
         if (!layout.has(Column.TAKER_BUY_QUANTITY) || Column.QUANTITY != quantityColumn)
@@ -426,13 +429,17 @@ final class MarketRowReader implements RowStream
         return volume;
     }
 
-    /** For a row that lacks the second volume, among rows where that volume counts the coins. */
+    /**
+     * Computes the volume in coins for a row that lacks the second volume, where the nearby rows have their coins in
+     * that column.
+     */
     private BigDecimal coinsOfQuote(final BigDecimal volume, final Symbol symbol, final BigDecimal price)
     {
         final long size = (long)quotePerUnit;
         if (size > 1 && !"USD".equals(symbol.quote()))
         {
-            // Inverse contracts are in dollars, so the rows nearby play their first volume too.
+            // Inverse contracts exist only in dollars. With another quote asset the nearby rows use their first volume,
+            // so this row does too.
             return volume;
         }
         report.note(row.line(), "without " + layout.name(Column.QUOTE_QUANTITY) + ", where " +

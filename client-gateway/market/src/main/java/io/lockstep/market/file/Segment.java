@@ -88,7 +88,7 @@ final class Segment
             maxLengthUs = Math.max(maxLengthUs, row.lengthUs());
             if (null != last)
             {
-                // Only now is it certain that no row replaces it.
+                // Count the previous row only now, when it is certain that no later row replaces it.
                 statistics.add(last);
             }
             last = row;
@@ -129,7 +129,10 @@ final class Segment
         report.skip(unfinished.line(), "with an unfinished candle that another row completes");
     }
 
-    /** Where all values differ only slightly, the open too, a larger volume may be just a rounded one. */
+    /**
+     * Whether a is a later version of candle b. If all values differ only slightly, including the open, then a larger
+     * volume may be due to rounding, and does not count.
+     */
     private static boolean completes(final MarketRow a, final MarketRow b)
     {
         return a.completes(b) && (a.open().equals(b.open()) || !isNear(a, b) || !isNear(b, a));
@@ -186,7 +189,8 @@ final class Segment
         {
             return given.endUs(startUs - given.delayUs(startUs)) - TimeUnit.HOURS.toMicros(1);
         }
-        // Weeks that always start on a Thursday are not late.
+        // If the gaps are exactly one interval, as with weeks that always start on a Thursday, no holiday has delayed
+        // the start.
         final long delayUs = intervals.endsWith(given.lengthUs()) ? 0 : given.delayUs(startUs);
         final long skippedS = null == zone ? 0 : zone.getRules().getOffset(instant(endUs())).getTotalSeconds() -
             zone.getRules().getOffset(instant(startUs)).getTotalSeconds();
@@ -236,7 +240,8 @@ final class Segment
                 last = row;
             }
         }
-        // Holidays bring two last business days closer, but shorten no month.
+        // Use the gaps between the starts: holidays can shorten the gap between two last business days, but not the
+        // month.
         if (null != given && 1 == months && intervals.lengthUs() >= MIN_MONTH_END_GAP_US)
         {
             intervals = betweenStarts;

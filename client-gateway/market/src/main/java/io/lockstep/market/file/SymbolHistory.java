@@ -85,7 +85,8 @@ public final class SymbolHistory
             {
                 return row;
             }
-            // A month that began on a late business day would reach into the next file.
+            // Shorten the file's last candle. A month that began on a late business day would otherwise overlap the
+            // next file.
             final long gapUs = segments.get(opened).first().timeUs() - row.timeUs();
             return gapUs < row.lengthUs() ? row.withLength(gapUs) : row;
         }

@@ -20,8 +20,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
 /**
- * A text that can be read repeatedly: a plain file, a gzip file, or an entry of a zip archive. The content decides
- * which, because names lie.
+ * A text that can be read repeatedly: a plain file, a gzip file, or an entry of a zip archive. The type is detected
+ * from the content, because file names are unreliable.
  *
  * @param entry null unless the file is a zip archive.
  */

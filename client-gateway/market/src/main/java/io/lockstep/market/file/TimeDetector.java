@@ -66,7 +66,7 @@ record TimeDetector(ColumnLayout layout, List<TextRow> sample, CellParser parser
         }
         catch (final DateTimeException ex)
         {
-            // The advice names the title.
+            // The offset is invalid. zoneAdvice() reports the title to the user.
             return null;
         }
         if (region.find() && ZoneId.getAvailableZoneIds().contains(region.group()))

@@ -28,7 +28,10 @@ record VolumeDetector(
     Consumer<String> advice)
 {
     private static final Pattern BASE_TITLE = Pattern.compile("base.*|.*base|homenotional|volumefrom");
-    /** Exchanges use these too, and count cheap coins in whole numbers, so both together do not suggest Yahoo. */
+    /**
+     * Time titles that exchanges use too. Exchanges also count cheap coins in whole numbers, so such a title with whole
+     * volumes does not suggest Yahoo.
+     */
     private static final Pattern EXCHANGE_TIME_TITLE =
         Pattern.compile("opentime|timestamp|transacttime|tradetime|unix|datetime|time|ts|date");
     private static final Pattern OKX_CONTRACT =
@@ -37,11 +40,17 @@ record VolumeDetector(
     private static final Pattern DOLLAR_CONTRACT = Pattern.compile("bitmex XBT/USD|(deribit|bybit) .*/USD");
     private static final Pattern OTHER_CONTRACT =
         Pattern.compile("(bitmex|binance-delivery|huobi-dm.*|okex-(swap|futures)|(gate-io|kucoin)-futures) .*");
-    /** These count the base asset. A coin may have the name of its exchange, as Huobi Token has. */
+    /**
+     * Exchanges whose files count the base asset. The look-ahead excludes coins that are named after an exchange, such
+     * as Huobi Token.
+     */
     private static final Pattern EXCHANGE_NAME = Pattern.compile(
         "(?i)(?<![a-z])(binance|bitstamp|bitfinex|bitflyer|bitget|bithumb|bybit|coinbase|gdax|gemini|huobi|kraken|" +
         "kucoin|mexc|okx|okex|upbit|tradingview)(?![-_ ]?(coin|token|shares|dollar))");
-    /** TradingView names an export after the venue, the symbol and the interval, and titles its indicators so. */
+    /**
+     * TradingView names an export after the venue, the symbol and the interval. The list below has the titles of its
+     * indicator columns.
+     */
     private static final Pattern TRADING_VIEW_NAME = Pattern.compile("[A-Z0-9_]+_[A-Z0-9.]+, \\d+[SDWM]?(?![A-Za-z])");
     private static final List<String> TRADING_VIEW_TITLES = List.of("Volume MA", "Plot");
     /** An index may count dollars, whichever program exported it. */
@@ -52,10 +61,13 @@ record VolumeDetector(
     private static final double MAX_MEAN_TRADE = 1_000_000;
     /** Few markets have traded this many dollars in a day, and none usually does. */
     private static final double MAX_DAILY_DOLLARS = 1e11;
-    /** A count of contracts of 10 or 100 dollars, taken as coins, stays below this too. */
+    /**
+     * A daily volume in dollars that no market reaches. Even a count of 10 or 100 dollar contracts, misread as coins,
+     * stays below it.
+     */
     private static final double IMPOSSIBLE_DAILY_DOLLARS = 1e13;
     private static final double MIN_IMPOSSIBLE_SHARE = 1 / 3.0;
-    /** Fewer rows that are too large for coins may be faults of the source. */
+    /** If a smaller share of the rows is too large for coins, those rows may be errors in the source. */
     private static final double MIN_TOO_LARGE_SHARE = 0.1;
     private static final int MIN_ROWS = 10;
 
@@ -187,7 +199,8 @@ record VolumeDetector(
             {
                 return converter(VolumeAsset.BASE, Evidence.INVESTING);
             }
-            // Some of its files count dollars throughout, and others only in stretches, which each row then decides.
+            // Some Investing.com files count dollars throughout. Others do so only in stretches, and the unit is then
+            // decided row by row.
             return sample.shareWorthOver(maxWorth) >= MIN_TOO_LARGE_SHARE && !sample.changesUnit() ?
                 converter(VolumeAsset.QUOTE, Evidence.SIZE) :
                 new VolumeConverter(VolumeAsset.BASE, Evidence.INVESTING, null, maxWorth);
@@ -202,7 +215,7 @@ record VolumeDetector(
             throw failure(
                 VolumeConverter.question(symbol.symbol()) + ", and add --contract-size if it counts contracts");
         }
-        // People drop the columns by which Yahoo and CoinMarketCap are known.
+        // Users often delete the columns that identify Yahoo and CoinMarketCap, so look at the values too.
         final boolean mayBeIndex = isInFiat && isCoin && layout.hasHeader() && (sample.hasWholeVolumes() ?
             sample.hasComputedPrices() || mayHaveYahoosTimeTitle(days) :
             sample.hasComputedPrices() && !isFromExchange());

@@ -55,7 +55,7 @@ final class VolumeSample
                 }
                 catch (final IllegalArgumentException ignored)
                 {
-                    // The scan reports the row.
+                    // The full scan of the file reports the invalid row later.
                 }
             }
         }
@@ -98,7 +98,10 @@ final class VolumeSample
         return 0 == gaps.length ? 1 : gaps[gaps.length / 2] / DAY_US;
     }
 
-    /** False if the whole file has no volume, because its asset then makes no difference. */
+    /**
+     * Whether all volumes are whole numbers. False if the whole file has no volume, because the volume's asset then
+     * does not matter.
+     */
     boolean hasWholeVolumes()
     {
         return traded().isEmpty() ? isPartial : traded().stream().allMatch((entry) -> 0 == entry.volume() % 1);

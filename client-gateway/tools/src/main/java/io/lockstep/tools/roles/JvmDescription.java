@@ -47,7 +47,7 @@ public record JvmDescription(String heapVariable, String maxHeap, List<String> o
     {
         return switch (role)
         {
-            // It covers all limits, and is only reserved.
+            // The 4 GB maximum is enough for a node at all its limits. That memory is only reserved until it is used.
             case NODE -> new JvmDescription("LOCKSTEP_NODE_HEAP", "4g", List.of("-Xms256m"));
             case GATEWAY -> new JvmDescription("LOCKSTEP_GATEWAY_HEAP", "1g", List.of());
             // With a small young generation, in-flight batches are promoted and cause full collections.

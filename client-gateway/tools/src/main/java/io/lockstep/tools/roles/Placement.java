@@ -35,7 +35,9 @@ public interface Placement
         return null;
     }
 
-    /** On a host of its own, the firewall decides who reaches a TCP port. */
+    /**
+     * Listens on all interfaces by default, because on a dedicated host the firewall decides who reaches a TCP port.
+     */
     default String httpHost(final ProcessRole role, final int index)
     {
         return EVERY_INTERFACE;

@@ -60,7 +60,8 @@ public final class RoleDescription
                 .put("cql.datacenter", stores.datacenter())
                 .put("cql.keyspace.replication",
                     "{'class':'NetworkTopologyStrategy','" + stores.datacenter() + "':" + stores.replication() + "}")
-                // Before ScyllaDB 2025.4 tablets have no lightweight transactions. Other stores reject it, harmlessly.
+                // Disable tablets, which lack lightweight transactions before ScyllaDB 2025.4. Other stores reject this
+                // option, which is harmless.
                 .put("cql.keyspace.options", "AND tablets={'enabled':false}")
                 .put("cql.sync.ms", 10_000);
         }
@@ -107,7 +108,8 @@ public final class RoleDescription
     {
         final String others = placement.otherStatusPages();
         put("api.keys.file", placement.apiKeysFile());
-        // An added gateway's copy of the file may still have keys that were revoked at the first.
+        // Only the first gateway imports the key file. Another gateway's copy may still hold keys that were revoked at
+        // the first.
         put("api.keys.import", 0 == index ? null : false);
         put("model.file", placement.modelFile(index));
         put("operations.processes", placement.nodes().statusPages() + (null == others ? "" : "," + others));
