@@ -139,7 +139,10 @@ final class AckSender extends StoppableLoop
         }
     }
 
-    /** Once a record lists the lost events, its corrections decide when the exchange opens. */
+    /**
+     * Clears the history mark if a loss record lists its event as lost. From then on the record's corrections, and not
+     * the leader guard, decide when the exchange opens.
+     */
     private void forgetRecordedLoss()
     {
         if (null != guard.refusal())
@@ -167,7 +170,7 @@ final class AckSender extends StoppableLoop
         final SinkPosition received = tail.position();
         if (null != lowest && !hasRequiredSinks)
         {
-            // The stores may know more than the mark, which goes with the journal's directory.
+            // The stores may be ahead of the history mark, which is lost if the journal's directory is lost.
             hasRequiredSinks = true;
             guard.alsoRequire(this::storedHistories);
         }

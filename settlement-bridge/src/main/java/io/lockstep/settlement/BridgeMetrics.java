@@ -122,7 +122,8 @@ final class BridgeMetrics
                 .add(AGES, status.eventAges(), sink.name());
             if (null != status.position())
             {
-                // Rows that wait for their interval are no backlog, and must not fire the alerts on lag.
+                // Rows that are held back for their write interval count as written, so that they do not fire the lag
+                // alerts.
                 scrape.add(EVENT_SEQ, Math.max(status.position().eventSeq(), status.takenEventSeq()), sink.name());
             }
         }

@@ -71,7 +71,7 @@ final class BridgeStatusPages
         return null;
     }
 
-    /** Returns why the leader gets no command from one of the bridge's sessions, or null. */
+    /** Returns why a leader guard holds back the commands of one of the bridge's sessions, or null. */
     static String refusal(final AckSender acks, final OperationsAgent operations)
     {
         final String ofAcks = acks.refusal();

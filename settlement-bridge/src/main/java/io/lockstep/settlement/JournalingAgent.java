@@ -38,7 +38,10 @@ final class JournalingAgent extends StoppableLoop
     private static final int FRAGMENT_LIMIT = 256;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PURGE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Without a new event, the nodes get this long to reject the journal, which is then set aside whole. */
+    /**
+     * If no new event confirms the journal, purging waits this long. The nodes may reject the journal meanwhile, and it
+     * is then set aside complete.
+     */
     private static final long UNCONFIRMED_PURGE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long WAIT_FOR_SINKS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long WAIT_FOR_SINKS_STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -83,7 +86,10 @@ final class JournalingAgent extends StoppableLoop
         this.sinks = sinks;
     }
 
-    /** Has the agent, before it starts, note each event. A journal from before the mark existed is its start. */
+    /**
+     * Makes the agent record each event in the history mark. Call it before the start. An empty mark starts at the
+     * journal's last event.
+     */
     JournalingAgent markingIn(final HistoryMark historyMark)
     {
         mark = historyMark;
@@ -195,7 +201,7 @@ final class JournalingAgent extends StoppableLoop
         {
             LOG.warn("journal discarded: {}", reason);
             journal.discard();
-            // An undo gives the sinks a position from which the nodes can continue.
+            // Start from the sinks' positions: after an undo, the nodes can continue from those.
             start = Start.SINKS;
             halted = false;
         }
@@ -212,7 +218,10 @@ final class JournalingAgent extends StoppableLoop
         return lowestOfSinks();
     }
 
-    /** Waits for the sinks to open and report their positions. On timeout the others read from the nodes later. */
+    /**
+     * Waits for the sinks to open, and returns their lowest position. A sink that misses the timeout later reads its
+     * older events from the nodes.
+     */
     private SinkPosition lowestOfSinks()
     {
         final long deadlineNs = System.nanoTime() + WAIT_FOR_SINKS_NS;
@@ -225,7 +234,10 @@ final class JournalingAgent extends StoppableLoop
         return null == lowest ? SinkPosition.EMPTY : lowest;
     }
 
-    /** A store that is down must not send the tail back to event 1, which the nodes may have deleted. */
+    /**
+     * Ignores sinks without a position, so that a store that is down does not send the tail back to event 1, which the
+     * nodes may have deleted.
+     */
     private SinkPosition lowestKnown()
     {
         return lowest(sinks.stream().filter((sink) -> null != sink.position()).toList());

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Creates the guards of the bridge's cluster sessions. They read events with the bridge's own key. */
 final class LeaderGuardFactory
 {
-    /** Follows a guard's refusal. */
+    /** Appended to a leader guard's refusal message. */
     static final String REMEDY = "; if the nodes have lost data, run lockstep restore";
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderGuardFactory.class);

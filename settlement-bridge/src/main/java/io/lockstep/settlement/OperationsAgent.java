@@ -90,7 +90,8 @@ final class OperationsAgent extends StoppableLoop
         {
             if (losses.hasOpenCorrections())
             {
-                // An operation might be rejected for good for want of an account or a deposit that is yet to return.
+                // Wait for the corrections: an operation could be rejected permanently because its account or deposit
+                // has not been restored yet.
                 status.paused("until no correction of the restore is open; see lockstep loss status");
                 pause(RETRY_NS);
                 continue;
@@ -115,7 +116,10 @@ final class OperationsAgent extends StoppableLoop
         }
     }
 
-    /** Kafka may know more than the mark, which goes with the journal's directory. */
+    /**
+     * Opens the consumer, and makes the guard also require Kafka's last event. Kafka may be ahead of the history mark,
+     * which is lost if the journal's directory is lost.
+     */
     private BalanceOperationsConsumer open() throws Exception
     {
         try (TopicTailReader tails = new TopicTailReader(configuration))
@@ -129,7 +133,10 @@ final class OperationsAgent extends StoppableLoop
         return new BalanceOperationsConsumer(configuration, guard, this::isStopped, this::onWithheld, failPoints);
     }
 
-    /** The bridge stays ready, because nothing is wrong with it and a restart would not help. */
+    /**
+     * Reports that the cluster withholds a result. The bridge stays ready, because nothing is wrong with it and a
+     * restart would not help.
+     */
     private void onWithheld(final String reason)
     {
         if (!reason.equals(status.error()))

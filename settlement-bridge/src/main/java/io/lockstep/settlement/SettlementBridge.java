@@ -48,7 +48,7 @@ import static io.lockstep.net.StatusServer.JSON;
 public final class SettlementBridge implements AutoCloseable
 {
     private static final long RECEIVES_PER_BATCH = 4;
-    /** One receiver window passes in each interval, so a longer one would slow down a catch-up. */
+    /** At most one receiver window is read per interval, so a longer interval would slow down a catch-up. */
     private static final long MAX_RECEIVE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final Logger LOG = LoggerFactory.getLogger(SettlementBridge.class);
     private static final int EXIT_FAILED = 1;

@@ -119,7 +119,7 @@ final class ArchiveCheck
 
     private void findMissingTail(final long endTerm, final long lastTerm) throws IOException
     {
-        // The nodes have added files while checkFiles was reading.
+        // List the files again, because the nodes may have added some while checkFiles was reading.
         final long nextTerm = archive.files().stream()
             .map((file) -> EventFileName.parse(file.getFileName().toString())).filter(Objects::nonNull)
             .mapToLong((name) -> name.term() + 1).reduce(endTerm, Math::max);
@@ -145,7 +145,10 @@ final class ArchiveCheck
         }
     }
 
-    /** A lost history branches off the current one. The files of another exchange share no event with it. */
+    /**
+     * Classifies the files outside the current history. A lost history branches off the current one, whereas the files
+     * of another exchange share no event with it.
+     */
     private void classifyOthers()
     {
         final Set<EventFileName> used = new HashSet<>(current);

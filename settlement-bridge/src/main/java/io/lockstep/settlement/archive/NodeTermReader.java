@@ -68,7 +68,7 @@ final class NodeTermReader implements ArchiveCheck.NodeTerms
             final int sessionId = (int)node.startReplay(
                 recordingId, position, Math.min(EventStream.MTU_LENGTH, endPosition - position),
                 subscription.tryResolveChannelEndpointPort(), EventStream.STREAM_ID);
-            // Another image would be a replay for an earlier user of the port.
+            // Select the image by session id: any other image is a replay meant for an earlier user of the port.
             Image image;
             while (null == (image = subscription.imageBySessionId(sessionId)) || 0 == image.poll(
                 (buffer, offset, length, header) -> hashes.addLong(EventFile.hashOf(buffer, offset, length)), 1))

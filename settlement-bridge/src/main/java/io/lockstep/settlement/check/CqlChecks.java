@@ -219,7 +219,8 @@ final class CqlChecks
         {
             report.check("cql permissions", () ->
             {
-                // Neither statement changes a row. The serial read is what the lease needs of this very keyspace.
+                // Neither statement changes a row. The serial read tests that this keyspace supports what the writer
+                // lease needs.
                 final String row = keyspace + ".schema_version WHERE id = 'check'";
                 PagedRowReader.one(session, SimpleStatement.newInstance("SELECT version FROM " + row)
                     .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL));

@@ -192,7 +192,10 @@ public final class CheckpointFolder
         }
     }
 
-    /** Deletes the tool's checkpoints but those written last. After a restore, those have not the highest events. */
+    /**
+     * Deletes all but the most recently written checkpoints. They are ordered by file time, because after a restore the
+     * newest do not have the highest eventSeq.
+     */
     public void keepLast(final int count) throws IOException
     {
         final List<Path> files = new ArrayList<>(newestFirst());
@@ -203,7 +206,10 @@ public final class CheckpointFolder
         }
     }
 
-    /** Adds a checkpoint, readable by its owner only, and returns it. A torn file is passed over, so no fsync. */
+    /**
+     * Adds a checkpoint, readable by its owner only, and returns its file. It needs no fsync, because a torn file is
+     * ignored.
+     */
     public Path save(final Mark mark, final Object model) throws IOException
     {
         final Checkpoint last = mark.last();

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 /** Describes the classes of a saved state, so that a later build can tell whether it reads that state the same way. */
 final class StateLayout
 {
-    /** The models hold these as numbers: the cells of a row by position, and an order's enums by ordinal. */
+    /**
+     * The models store these classes as numbers: a row's cells by position, and an order's enums by ordinal. So their
+     * layout matters too.
+     */
     private static final List<Class<?>> PACKED = List.of(Table.class, Side.class, OrderType.class, TimeInForce.class,
         SelfTradePrevention.class, OrderStatus.class, CloseReason.class);
 

@@ -98,7 +98,8 @@ final class CompactProjection implements Projection
             }
         }
         final List<Row> rows = transfers.finish();
-        // A store may reject a future timestamp. This cap stands still for a day, so that a longer block still wins.
+        // Cap the write timestamps, because a store may reject future ones. The cap changes only once a day, so that a
+        // longer version of a block still gets a higher timestamp.
         final long latestMicros = TimeUnit.MILLISECONDS.toMicros((wallClockMs.getAsLong() / DAY_MS + 2) * DAY_MS);
         builder.take().forEach((row) -> rows.add(rowOf(row, latestMicros)));
         return rows;
@@ -123,7 +124,8 @@ final class CompactProjection implements Projection
     {
         final CompactTable table = row.key().table();
         final long timeMicros = Math.min(latestMicros, TimeUnit.NANOSECONDS.toMicros(row.timeNs()));
-        // Compaction by time window needs real times, and the versions of a block may all have the same.
+        // Time-window compaction needs real times. All versions of a block may have the same time, so the event's index
+        // in the block is added to order them.
         final long timestampMicros = CompactTable.EVENT_BLOCKS == table ?
             timeMicros + row.eventSeq() % CompactLayout.BLOCK_EVENTS :
             table.isMutable() ? RowMapper.MUTABLE_BASE_MICROS + row.eventSeq() : timeMicros;
@@ -152,8 +154,8 @@ final class CompactProjection implements Projection
     }
 
     /**
-     * Halts a fill of the pages that stops the wide tables, if the operator has not named the layout, or if neither
-     * layout would have the new events.
+     * Halts the sink if filling the compact layout's pages would stop the writing of the wide tables, and either the
+     * operator has not named the layout or neither layout would get the new events.
      */
     static void requireSafeFill(
         final ShardStore store, final StoreProgress progress, final SinkPosition main, final FillRequests fills)
@@ -179,8 +181,8 @@ final class CompactProjection implements Projection
     }
 
     /**
-     * Halts if the tables have rows that no position accounts for. A rebuild by release 0.7.0 leaves them behind, and
-     * they may be of events that a restore has replaced.
+     * Halts if the tables have rows that no progress row accounts for. A rebuild by release 0.7.0 leaves such rows
+     * behind, and they may stem from events that a restore has replaced.
      */
     static void requireNoLeftovers(final ShardStore store)
     {

@@ -56,7 +56,10 @@ public final class CoverageTracker
         };
     }
 
-    /** Returns whether a store needs no such row, because every release writes the tables unless they are omitted. */
+    /**
+     * Returns whether a store needs no coverage row with this id, because every release writes these tables unless they
+     * are omitted.
+     */
     static boolean isImplied(final String id)
     {
         return ORDERS.equals(id) || LEDGER.equals(id);
@@ -69,7 +72,8 @@ public final class CoverageTracker
             row.getLong("event_seq") < eventSeq ||
             isImplied(id) && row.getLong("since_seq") > row.getLong("event_seq"));
         final Predicate<String> hasEnded = (id) -> !progress.coverage(id).isEmpty() && isBehind.test(id);
-        // A table that an earlier release lacked starts at the upgrade instead, until an operator resets the sink.
+        // A table that an earlier release lacked does not count as omitted. Its coverage starts at the upgrade, until
+        // an operator resets the sink.
         return switch (group)
         {
             case LEDGER -> hasEnded.test(LEDGER);

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 final class CqlRowReader implements RowReader
 {
     private static final int MAX_IN_FLIGHT = 256;
-    /** A read can time out on a replica that has just failed; its repetition then takes another. */
+    /** A read can time out on a replica that has just failed; the retry then goes to another replica. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final CqlSession session;
@@ -83,7 +83,10 @@ final class CqlRowReader implements RowReader
         return rows;
     }
 
-    /** Never waits for a preparation, which has no speculative execution. The query's text serves until then. */
+    /**
+     * Never waits for the statement to be prepared, because preparing has no speculative execution. Until it is
+     * prepared, the query is sent as text.
+     */
     private Statement<?> query(final RowKey key)
     {
         final Table table = key.table();

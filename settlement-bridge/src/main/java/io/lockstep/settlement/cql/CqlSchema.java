@@ -36,7 +36,10 @@ public final class CqlSchema
     /** The schema version that this code writes. Adding tables or columns does not change it. */
     public static final int VERSION = 4;
 
-    /** The version of a store with an undone fork. An earlier release's writes would lose against its rows. */
+    /**
+     * The schema version after a lost history has been undone. It locks out earlier releases, whose write timestamps
+     * would be lower than those of the stored rows.
+     */
     public static final int UNDONE_VERSION = 5;
     static final String VERSION_TABLE = "schema_version";
 
@@ -127,7 +130,10 @@ public final class CqlSchema
         }
     }
 
-    /** Without the rows of its forks, every new write of a mutable row would lose against the stored one. */
+    /**
+     * Halts if write timestamps were raised by an undo, but schema_version has lost the fork rows that record this.
+     * Every new write of a mutable row would otherwise have a lower timestamp than the stored row.
+     */
     private static void requireNoLostFork(final CqlSession session, final String keyspace)
     {
         final var main = PagedRowReader.one(session, SimpleStatement.newInstance("SELECT event_seq, " +
@@ -139,7 +145,10 @@ public final class CqlSchema
         }
     }
 
-    /** A store of an earlier release has no {@link Witness}, but no upgrade adds these tables to one with events. */
+    /**
+     * Halts if a store with events lacks one of the first release's tables. No upgrade adds those, so the table was
+     * dropped. This check is for stores of an earlier release, which have no {@link Witness}.
+     */
     private static void requireFirstTables(final CqlSession session, final SettlementConfiguration configuration)
     {
         final Set<String> present = presentTables(session, configuration.cqlKeyspace());

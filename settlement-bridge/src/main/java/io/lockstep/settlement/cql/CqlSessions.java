@@ -63,7 +63,8 @@ public final class CqlSessions
         catch (final AllNodesFailedException ex)
         {
             final Throwable reason = rootCause(ex);
-            // A slow server with optional TLS would also answer the probe, so a timeout does not count.
+            // Probe for TLS only after a closed connection or an I/O error. After a timeout, a slow server with
+            // optional TLS would also answer the probe.
             if (!access.isEncrypted() && (reason instanceof ClosedConnectionException || reason instanceof IOException))
             {
                 List.of(configuration.cqlContacts()).forEach((node) -> ListenerProbe.requirePlain(node, "cql.tls"));

@@ -191,7 +191,8 @@ public final class CqlSink implements EventSink
         CqlSchema.apply(session, configuration);
         statements = new RowStatementBinder(session, configuration);
         undoLock = new UndoLock(new CqlLeaseTable(session, configuration.cqlKeyspace()), System::nanoTime);
-        // Without this check, each attempt would take the lease for which the undo waits.
+        // Check before taking the lease. Otherwise each attempt to open would take the lease that the undo is waiting
+        // for.
         undoLock.requireNoUndo();
         return tryAcquireLease();
     }
@@ -201,7 +202,7 @@ public final class CqlSink implements EventSink
     {
         if (null != session)
         {
-            // The fill need not wait for the current trades' position, because it proves that when it arrives.
+            // Ignore the progress row of the CurrentStateWriter. The fill verifies that position when it reaches it.
             return StoreProgress.furthest(
                 session, configuration.cqlKeyspace(), (id) -> !CurrentStateWriter.isOwnRow(id));
         }
@@ -245,7 +246,10 @@ public final class CqlSink implements EventSink
         return appended.position();
     }
 
-    /** A bridge with groups of its own never writes the trades, so that those stay away from its load. */
+    /**
+     * Follows the trades' position without taking their lease. A bridge with table groups of its own never writes the
+     * trades, so that its load does not delay them.
+     */
     private SinkPosition followTrades() throws InterruptedException
     {
         if (null == projections)
@@ -282,7 +286,7 @@ public final class CqlSink implements EventSink
     {
         final StoreProgress progress = store.progress();
         final String name = nodes.current().name();
-        // After the progress, because an undo stores its fork before it moves the positions.
+        // Read the forks after the progress, because an undo stores its fork before it moves the positions.
         statements.stampedBy(CqlSchema.timestamps(session, configuration.cqlKeyspace()));
         undoLock.requireNoUndo();
         synced = progress.onDisk();
@@ -377,7 +381,8 @@ public final class CqlSink implements EventSink
 
         private void send(final StatementRunner to, final boolean isForced) throws InterruptedException
         {
-            // The nodes come first: a group gives up its lost rows before their loss counts as repaired.
+            // Read the node state before the position, because a group moves its position back before its loss counts
+            // as repaired.
             final NodeWatcher.Nodes now = watcher.current();
             final String name = isRepaired(now.changeCount()) ? now.name() : StoreProgress.REWRITING;
             final Mark mark = lowest();
@@ -398,7 +403,10 @@ public final class CqlSink implements EventSink
             return changeCount == repairedChangeCount && changeCount == groups.repairedChangeCount();
         }
 
-        /** A reset, or the loss of a node, moves the position back. The stored row stays, and is passed again. */
+        /**
+         * Returns the lowest position of all groups. A reset or the loss of a node can move it back; the stored row
+         * then stays as it is until the position passes it again.
+         */
         private synchronized Mark lowest()
         {
             final Mark mark = groups.lowest(appended);
@@ -672,7 +680,8 @@ public final class CqlSink implements EventSink
         projections.supervise(now, null == main ? 0 : main.storedSeq, storedSyncedSeq, known);
         if (null != main)
         {
-            // An idle sink would never replace the row that a node has lost.
+            // Rewrite "main" after a node change: the node may have lost that row, and an idle sink would never write
+            // it again.
             final boolean isDue = mainChangeCount != now.changeCount() && main.isRepaired(now.changeCount());
             mainChangeCount = isDue ? now.changeCount() : mainChangeCount;
             main.send(runner, isDue);
@@ -717,7 +726,7 @@ public final class CqlSink implements EventSink
         if (changeCount != repairedChangeCount && rewriter.isDone())
         {
             repairedChangeCount = changeCount;
-            // An idle sink would never replace the progress row that the node lost.
+            // Rewrite the progress row: the node may have lost it, and an idle sink would never write it again.
             if (0 != appended.eventSeq())
             {
                 writeProgress(store.tradesId(), appended.position());

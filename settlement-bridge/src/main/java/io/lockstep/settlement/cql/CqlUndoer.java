@@ -238,7 +238,10 @@ final class CqlUndoer implements RowUndoer.Target
         }).max(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /** Some tables or shards may have been behind the fork when others were beyond it. */
+    /**
+     * Writes all tables up to the fork. Some tables or shards may have been behind the fork while others were beyond
+     * it.
+     */
     private void complete(final ShardStore store, final SinkPosition synced, final Instant wholeAfter) throws Exception
     {
         final Set<TableGroup> plain = EnumSet.copyOf(groups);
@@ -284,7 +287,9 @@ final class CqlUndoer implements RowUndoer.Target
         return event;
     }
 
-    /** A sink rewrites only events after a store node's crash, so the undo must be on disk before it counts. */
+    /**
+     * Waits until the store has fsynced the undo. After a store node's crash a sink rewrites events, but not an undo.
+     */
     private void awaitFsync(final long syncDelayNs) throws InterruptedException
     {
         status.retrying("undoing: " + rowCount + " rows changed, waiting for the store's fsync");

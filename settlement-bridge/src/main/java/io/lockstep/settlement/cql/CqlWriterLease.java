@@ -29,7 +29,9 @@ final class CqlWriterLease
      * that are gone.
      */
     private static final long SHARED_RENEWED_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** A claim that loses a race finds the winner at its next read, so many rejects mean a fault of the store. */
+    /**
+     * A claim that loses a race sees the winner at its next read, so this many rejected claims indicate a faulty store.
+     */
     private static final int MAX_CLAIMS = 10;
     private static final long REJECTED = -1;
     static final String NO_OWNER = "nobody";
@@ -223,7 +225,10 @@ final class CqlWriterLease
         }
     }
 
-    /** Awaits the latest renewal, which would undo a release. Returns false if the store has rejected it. */
+    /**
+     * Waits for the latest renewal, which could otherwise overwrite a release. Returns false if the store has rejected
+     * it.
+     */
     private boolean endRenewal()
     {
         final long outcome = renewal.join();

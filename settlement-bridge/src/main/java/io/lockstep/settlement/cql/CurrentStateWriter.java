@@ -38,7 +38,10 @@ final class CurrentStateWriter extends StoppableLoop
     private static final Logger LOG = LoggerFactory.getLogger(CurrentStateWriter.class);
     private static final String SEEDING = "(seeding)";
     private static final String WRITING = "(writing)";
-    /** The fill takes only seconds for this many batches. */
+    /**
+     * The least lead over the fill, in batches, for which this writer is worth running. The fill covers that in
+     * seconds.
+     */
     private static final int MIN_GAIN_BATCHES = 20;
     private static final long BATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -53,7 +56,7 @@ final class CurrentStateWriter extends StoppableLoop
     private final LongSupplier filledSeq;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<Row> seed = new ArrayList<>();
-    /** The stored position at the start. A restore may have lost its history. */
+    /** This writer's stored position at the start. It may belong to a history that a restore has lost. */
     private final SinkPosition inherited;
     private StatementRunner runner;
     private SinkPosition position;
@@ -75,7 +78,7 @@ final class CurrentStateWriter extends StoppableLoop
         isSeeded = 0 != inherited.eventSeq() && WRITING.equals(progress.row(PROGRESS_ID).getString("nodes"));
     }
 
-    /** Whether the store is empty, or its fill has not arrived yet. */
+    /** Whether this writer is needed: the store is empty, or the fill has not reached this writer's stored position. */
     boolean isDue()
     {
         return 0 == filledSeq.getAsLong() || filledSeq.getAsLong() < inherited.eventSeq();
@@ -177,7 +180,8 @@ final class CurrentStateWriter extends StoppableLoop
 
     private void onBegin(final SnapshotBeginDecoder it) throws InterruptedException
     {
-        // A second seed would take the place of the first one's position, which may be of a lost history.
+        // Seed again only on the same history. A new seed would overwrite the stored position, which may belong to a
+        // lost history.
         final boolean isSame = isProven || inherited.eventSeq() == it.eventSeq() &&
             inherited.checkpoint().chainHash() == it.chainHash();
         isOfUse = isSame && it.eventSeq() - filledSeq.getAsLong() >= minGain();
@@ -189,7 +193,7 @@ final class CurrentStateWriter extends StoppableLoop
         }
     }
 
-    /** A snapshot does not tell which event has written a row, so those cells are left to the fill. */
+    /** A snapshot does not record which event wrote a row, so those columns are left for the fill to write. */
     private Row rowOf(final int templateId, final DirectBuffer buffer, final int offset)
     {
         if (BalanceRecordDecoder.TEMPLATE_ID == templateId)
@@ -217,7 +221,10 @@ final class CurrentStateWriter extends StoppableLoop
         return null;
     }
 
-    /** It reads the nodes, because the journal is filled from the first event too. */
+    /**
+     * Writes the events after the snapshot. It reads them from the nodes, because the journal is also being filled from
+     * the first event.
+     */
     private void follow() throws Exception
     {
         final TradeRowBuilder trades = new TradeRowBuilder(System::currentTimeMillis, store.range());
@@ -253,7 +260,9 @@ final class CurrentStateWriter extends StoppableLoop
         }
     }
 
-    /** Among rows of one event the greater text wins, so a seed's end outranks its start. */
+    /**
+     * Rows of the same event have the same write timestamp, so the greater text wins: "(writing)" replaces "(seeding)".
+     */
     private void writeProgress(final String state) throws InterruptedException
     {
         write(List.of(RowMapper.progress(store.range().rowId(PROGRESS_ID), position, state, Instant.now())),

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** An operator's requests to fill single groups of one shard from the first event. Single-threaded. */
+/** An operator's requests to refill individual table groups of one shard from the first event. Single-threaded. */
 final class FillRequests
 {
     private static final Logger LOG = LoggerFactory.getLogger(FillRequests.class);
@@ -61,7 +61,7 @@ final class FillRequests
                 LOG.error("sink {} cannot fill the tables {} after event {}", store.name(), group.word(), afterSeq);
             }
         });
-        // The coverage of the order tables stands for the money tables too.
+        // The order tables' coverage row also describes the money tables, so fill both groups together.
         if (groups.contains(TableGroup.RECORDS))
         {
             groups.add(TableGroup.ORDERS);
@@ -69,7 +69,10 @@ final class FillRequests
         return groups.isEmpty() || 0 == chainId || !hasFirstEvent(chainId) ? Set.of() : groups;
     }
 
-    /** A group gets no new rows while it is being filled, so a fill that cannot end must not begin. */
+    /**
+     * Whether event 1 can still be read. A group gets no new rows while it is being filled, so a fill that cannot
+     * finish must not begin.
+     */
     boolean hasFirstEvent(final long chainId) throws InterruptedException
     {
         final long endNs = System.nanoTime() + FIRST_EVENT_TIMEOUT_NS;

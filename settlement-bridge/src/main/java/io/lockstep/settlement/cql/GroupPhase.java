@@ -10,9 +10,9 @@ import java.util.Optional;
 
 /**
  * How a group of tables relates to the progress rows "main" and "synced". Only the writer of trades changes it. It is
- * stored as a progress row, whose column nodes holds the kind and the generation.
+ * stored as a progress row, whose column {@code nodes} holds the kind and the generation.
  *
- * @param generation raised whenever the group must start again, which voids its own progress rows.
+ * @param generation raised whenever the group must start again, which invalidates its own progress rows.
  * @param start where this generation began.
  */
 public record GroupPhase(Kind kind, long generation, SinkPosition start)
@@ -23,11 +23,13 @@ public record GroupPhase(Kind kind, long generation, SinkPosition start)
     /** The phases. */
     public enum Kind
     {
-        /** Its coverage reaches those rows, and they wait for it, unless it is omitted. */
+        /**
+         * The group is up to date: its coverage reaches "main" and "synced", which wait for it unless it is omitted.
+         */
         LEVEL,
-        /** A reset has moved the group before those rows. They wait for it. */
+        /** A reset has moved the group back behind "main" and "synced", which wait for it. */
         RESET,
-        /** The group is being filled from the first event. Those rows ignore it. */
+        /** The group is being filled from the first event. The rows "main" and "synced" do not wait for it. */
         FILLING
     }
 
@@ -90,7 +92,9 @@ public record GroupPhase(Kind kind, long generation, SinkPosition start)
         return isFilling() ? fill(after.chainId()) : new GroupPhase(Kind.RESET, nextGeneration(), after);
     }
 
-    /** The clock keeps it unique even if the store has lost the last phase. */
+    /**
+     * Derives the next generation from the clock, so that it is unique even if the store has lost the last phase row.
+     */
     private long nextGeneration()
     {
         return Math.max(generation + 1, System.currentTimeMillis());

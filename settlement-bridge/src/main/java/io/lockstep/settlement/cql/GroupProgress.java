@@ -12,9 +12,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * The positions and the coverage of one group of tables in one shard.
  * <p>
- * The group has two progress rows of its own: one named after it, and one for what is fsynced. They are written about
- * once a second, so a level group also resumes from "main" and "synced" where those are further. Their column nodes
- * holds the nodes' fingerprint, the generation, the time of the row's event, and that of the generation's first event.
+ * The group has two progress rows of its own: one for the acknowledged position, named after the group, and one for the
+ * fsynced position. They are written only about once a second, so an up-to-date (level) group resumes from "main" and
+ * "synced" where those are further. Their column {@code nodes} holds the nodes' fingerprint, the generation, the time
+ * of the row's event, and the time of the generation's first event.
  * <p>
  * The sink's thread calls this. The group's pass calls the methods that say so.
  */
@@ -30,7 +31,7 @@ final class GroupProgress
     private volatile Mark acknowledged;
     private volatile long firstTimeNs;
     private volatile long takenSeq;
-    /** What the group's own rows in the store say. */
+    /** The position that is stored in the group's own progress rows. */
     private volatile Mark recorded;
     private SinkPosition recordedSynced;
     private String recordedNodes;
@@ -63,7 +64,7 @@ final class GroupProgress
         return GroupPhase.of(progress.row(GroupPhase.rowId(group)));
     }
 
-    /** Returns whether the store calls the group level, although a writer has left it behind. */
+    /** Returns whether an earlier writer omitted the group, so that it is behind although its stored phase is LEVEL. */
     boolean wasOmitted(final StoreProgress progress, final long mainSeq)
     {
         return 0 != mainSeq && CoverageTracker.wasOmitted(group, progress, mainSeq);
@@ -203,7 +204,10 @@ final class GroupProgress
         return synced;
     }
 
-    /** Gives up what a store node may have lost. No pass may be running. */
+    /**
+     * Moves the position back to the fsynced one, because a store node may have lost later rows. No pass may be
+     * running.
+     */
     void fallBack()
     {
         synced.onNodeChange();
@@ -222,7 +226,8 @@ final class GroupProgress
             return List.of();
         }
         final String text = nodes + " " + phase.generation() + " " + mark.timeNs() + " " + firstTimeNs;
-        // A position can move back, so the wall clock orders these rows. One that skew shadows is merely older.
+        // A position can move back, so the write timestamp comes from the wall clock. If clock skew makes a write lose,
+        // the store merely keeps an older row.
         final long timestampMicros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
         final List<Row> rows = new ArrayList<>(List.of(row(group.word(), mark.position(), text, timestampMicros, now)));
         if (0 != synced.position().eventSeq())

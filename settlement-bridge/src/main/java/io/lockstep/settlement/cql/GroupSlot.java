@@ -76,15 +76,16 @@ final class GroupSlot
         return null == pass && isRunnable() && !isSuspect && System.nanoTime() - retryNs >= 0;
     }
 
-    /** Returns the event up to which the group is written singly and alone, or 0. */
+    /** Returns the eventSeq up to which the group is written in a pass of its own, one event at a time; or 0. */
     long singlyUntil()
     {
         return progress.acknowledged().eventSeq() < singlyUntil ? singlyUntil : 0;
     }
 
     /**
-     * The skipped event that this group itself rejects, while it is written singly. Pages leave out no other, because
-     * a rewrite that had the event would cut them elsewhere.
+     * Returns the skipped event that this group itself rejected, while the group is written one event at a time. The
+     * compact layout's pages omit no other skipped event, because a rewrite that included it would split the pages
+     * differently.
      */
     Set<Long> ownSkippedSeqs()
     {
@@ -134,10 +135,10 @@ final class GroupSlot
     }
 
     /**
-     * Takes the outcome of the group's pass. Any event of any of its groups may have caused a rejection, so each group
-     * first goes on alone, with one event at a time.
+     * Handles the end of the group's pass. Any event of any group in the pass may have caused a rejection, so each
+     * group first continues alone, one event at a time.
      *
-     * @param trySkip skips an event from now on if an operator has ordered that, and returns whether.
+     * @param trySkip skips an event from now on if an operator has ordered that, and returns whether it does.
      */
     void onEnded(final LongPredicate trySkip)
     {

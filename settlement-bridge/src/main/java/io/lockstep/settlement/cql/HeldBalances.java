@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Adds the rows of balances to another projection, and writes each at most once in an interval. The position waits for
- * them, so that any writer can resume from it. Single-threaded.
+ * Wraps another projection and adds the rows of balances, writing each at most once per interval. The position does not
+ * advance past held-back rows, so that any writer can resume from it. Single-threaded.
  */
 final class HeldBalances implements Projection
 {

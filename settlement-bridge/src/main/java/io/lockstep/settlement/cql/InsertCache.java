@@ -59,7 +59,10 @@ final class InsertCache
         return null == known ? whole : known;
     }
 
-    /** Beyond 64 columns, two would share a bit. One of them is then left unset, which is still right. */
+    /**
+     * Returns a bit mask of the non-null columns. Beyond 64 columns, two would share a bit. A null one is then bound as
+     * unset, which is still correct.
+     */
     private static long setColumns(final Object[] values)
     {
         long columns = 0;

@@ -83,7 +83,7 @@ public final class KeyspaceClaim implements StoreClaim
         {
             return List.of();
         }
-        // Without schema_version, the keyspace has been created again since.
+        // If schema_version is missing, someone else has recreated the keyspace since this instance created it.
         if (!made.contains(keyspaceEntry) && !made.contains(tablesEntry) ||
             !tables().contains(CqlSchema.VERSION_TABLE) || holdsAnotherChain())
         {

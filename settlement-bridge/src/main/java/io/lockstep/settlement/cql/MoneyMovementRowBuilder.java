@@ -26,7 +26,10 @@ final class MoneyMovementRowBuilder
 
     private record End(RowKey transfer, String state, long eventSeq, Instant time)
     {
-        /** Returns the latest hold before this event. A transfer id can be reused after a week. */
+        /**
+         * Returns the latest hold before this event. There may be several, because a transfer id can be reused after a
+         * week.
+         */
         private Row newestOf(final List<Row> holds)
         {
             Row newest = null;

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * Plans the undo of the wide layout's orders that were open at the fork. Most values follow from an order's first lost
- * events. The price before a move, and the terms of a pending order, come from order_history. A cell that nothing
- * tells is cleared.
+ * events. The price before a move, and the terms of a pending order, come from order_history. A cell whose earlier
+ * value cannot be derived is cleared.
  */
 final class OrderRestorer
 {
@@ -136,7 +136,7 @@ final class OrderRestorer
             }
             default ->
             {
-                // The other events change only cells that an open order lacks.
+                // The other events only set cells that are null while an order is open.
             }
         }
     }
@@ -287,7 +287,10 @@ final class OrderRestorer
         return owners;
     }
 
-    /** A lost order may have taken the client id of an earlier one. An earlier run may have restored that. */
+    /**
+     * Restores orders_by_client_id, where a lost order may have taken the client order id of an earlier order. An
+     * interrupted undo may already have restored some of these rows.
+     */
     private void restoreClientIds()
     {
         final Map<RowKey, Object> owners = closedOwners();

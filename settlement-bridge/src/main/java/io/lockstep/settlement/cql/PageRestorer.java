@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Plans the undo of the compact layout's mutable rows. For each, the pages tell the last shared event that has written
- * it. That event's window is then built again from the blocks, which gives the row byte for byte.
+ * Plans the undo of the compact layout's mutable rows. For each row, the pages show the last event before the fork that
+ * wrote it. That event's window is then rebuilt from the blocks, which reproduces the row byte for byte.
  */
 final class PageRestorer
 {
@@ -35,7 +35,10 @@ final class PageRestorer
     /** The first event of the window that is open at the fork. */
     private final long openSeq;
     private final Set<RowKey> changed = new HashSet<>();
-    /** Where the search for an order's update begins: at a report that is later than any shared one. */
+    /**
+     * By row of an order's update: the report at which the backward search starts. It is later than any report before
+     * the fork.
+     */
     private final Map<RowKey, Report> reports = new HashMap<>();
 
     private record Report(long accountId, int instrumentId, long bucket, boolean isMove)

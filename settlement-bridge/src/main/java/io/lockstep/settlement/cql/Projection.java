@@ -40,7 +40,8 @@ interface Projection
         }
         final Projection rows = new RowMapper(System::currentTimeMillis, store, range, Set.of(group),
             isRewrite ? 0 : configuration.cqlStatisticsIntervalMs()).asProjection();
-        // This group is never omitted or filled, so it can take over the balances at any position.
+        // Delayed balances are written with the REFERENCE group. That group is never omitted or filled, so it can take
+        // them over at any position.
         return TableGroup.REFERENCE == group && 0 != configuration.cqlBalancesIntervalMs() ?
             new HeldBalances(rows, range, configuration.cqlBalancesIntervalMs()) : rows;
     }

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * One thread that reads the events once for several groups of tables, and packs their rows into the same requests.
- * Each group gets only the events after its own position. Either all its groups are level, or none is.
+ * One thread that reads the events once for several groups of tables, and packs their rows into the same requests. Each
+ * group gets only the events after its own position. Either all its groups are up to date (phase LEVEL), or none is.
  */
 final class ProjectionPass implements BatchPipeline.Target
 {
@@ -92,7 +92,7 @@ final class ProjectionPass implements BatchPipeline.Target
      * @param permits the runner whose in-flight limit this pass shares.
      * @param tables null if the groups' tables are not watched.
      * @param skippedSeqs the events that each group leaves out.
-     * @param singlyUntil events up to this one are written singly, to find the one that the store rejects.
+     * @param singlyUntil events up to this eventSeq are written one at a time, to find the one that the store rejects.
      */
     ProjectionPass(
         final ShardStore store,
@@ -110,7 +110,8 @@ final class ProjectionPass implements BatchPipeline.Target
         isLevel = groups.get(0).phase().isLevel();
         runner = permits.sibling(status);
         status.running();
-        // A witness counts as stored once "main" has passed it, which holds only for a level group.
+        // Only LEVEL groups are watched, because the TableWatcher assumes that a row is stored once "main" has passed
+        // it.
         statements = store.statements().copy().watchedBy(isLevel ? tables : null);
         given = groups.stream().map((group) -> group.acknowledged().position())
             .min(Comparator.comparingLong(SinkPosition::eventSeq)).orElseThrow();
@@ -136,7 +137,10 @@ final class ProjectionPass implements BatchPipeline.Target
         thread = Threads.daemon(name, this::run);
     }
 
-    /** The cache lacks the rows of an earlier pass, so they are read only after their rewrite. */
+    /**
+     * Reads rows only after any rewrite of an earlier pass's events has ended, because the cache lacks that pass's
+     * rows.
+     */
     private List<Row> readInherited(
         final RowReader reader, final Collection<RowKey> keys, final long inheritedSeq)
     {
@@ -253,7 +257,10 @@ final class ProjectionPass implements BatchPipeline.Target
         };
     }
 
-    /** "main" may trail by a whole interval of held rows, and a busy account's queries could never wait for it. */
+    /**
+     * Writes the compact layout's own progress row. "main" may trail by a whole interval of held-back rows, too long
+     * for the queries of a busy account to wait.
+     */
     private void sendPagesProgress(final Map<GroupProgress, Mark> completed, final StatementRunner to)
         throws InterruptedException
     {
@@ -302,7 +309,7 @@ final class ProjectionPass implements BatchPipeline.Target
     /** Starts to write again what a store node may have lost. Returns false if this pass cannot. */
     boolean rewrite()
     {
-        // A group that is ahead of the pass has rows that the rewrite would not reach.
+        // Give up if a group is ahead of the pass, because the rewrite would not reach that group's later rows.
         final SinkPosition end = given;
         if (!isLevel || null == events || isEnding() ||
             members.stream().anyMatch((member) -> member.afterSeq > end.eventSeq()))

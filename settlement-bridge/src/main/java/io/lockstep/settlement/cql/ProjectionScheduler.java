@@ -145,7 +145,8 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             }
             if (null != trades && 0 != main.chainId() && (isOmitted || isToFill))
             {
-                // An omitted table may be emptied, so none of its earlier positions counts.
+                // An omitted table may be truncated, so start a new generation, which invalidates the group's earlier
+                // positions.
                 own.phase(isToFill ? own.phase().fill(main.chainId()) : own.phase().abandon(main.chainId()));
                 rows.add(own.phaseRow(own.phase()));
             }
@@ -175,8 +176,9 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     }
 
     /**
-     * Returns whether a change of layout has switched the group on, so that it must be filled unasked. Pages are of no
-     * use unless they are complete. The wide tables are, so without pages they begin at "main" if event 1 is gone.
+     * Returns whether a change of layout has switched the group on, so that it must be filled without a request. The
+     * compact layout's pages are useful only if complete. The wide tables are useful even if incomplete, so if pages
+     * are no longer written and event 1 is gone, they begin at "main".
      */
     private boolean isOfNewLayout(final GroupProgress own, final StoreProgress progress, final SinkPosition main)
         throws InterruptedException
@@ -217,7 +219,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     {
         final SinkPosition stored = progress.trades(store.tradesId(), store.nodes().current().name());
         tradesSeq = stored.eventSeq();
-        // While the journal lags, it reaches an older position first.
+        // While the journal lags, keep the older unproven position, because the journal will reach it first.
         if (null == unproven || null == store.feed() || unproven.eventSeq() <= store.feed().journal().lastEventSeq())
         {
             unproven = stored;
@@ -301,7 +303,10 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         passes.stream().filter((pass) -> !pass.rewrite()).forEach(ProjectionPass::abort);
     }
 
-    /** Ends the suspicion where it can. Returns whether the last one has just ended. */
+    /**
+     * Clears the suspect flag of each group that has been rewritten or moved back. Returns whether the last flag has
+     * just been cleared.
+     */
     private boolean repair()
     {
         for (final GroupSlot slot : slots)
@@ -347,7 +352,10 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         }
     }
 
-    /** The events of the reset are gone, so its groups would hold "main" back for ever. They halt until a resume. */
+    /**
+     * Drops a reset whose events can no longer be read, because its groups would hold "main" back for ever. The groups
+     * stay halted until an operator resumes them.
+     */
     private void abandonReset(final ProjectionPass pass) throws InterruptedException
     {
         for (final GroupSlot slot : slots)
@@ -362,7 +370,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         }
     }
 
-    /** The operator may have skipped it in another bridge, or before a restart. */
+    /** Looks up whether the event is marked as skipped in the store, as by another bridge or before a restart. */
     private boolean trySkip(final long eventSeq)
     {
         final boolean isSkipped = store.isSkipped(eventSeq);
@@ -429,7 +437,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
                 final String holder = slot.lease.liveHolder(writer);
                 if (null == holder && !writer.isFree())
                 {
-                    // Otherwise each later start would wait for this lease to expire.
+                    // Free the expired lease. Otherwise each later start would wait again for it to expire.
                     leases.free(id, writer.epoch());
                 }
                 slot.standby = null == holder || owner.equals(holder) ? null : holder + " writes";
@@ -532,8 +540,8 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
     }
 
     /**
-     * Returns the group that must be filled before this one counts, or null. The coverage of the order tables stands
-     * for the money tables too.
+     * Returns the group that must be filled before "main" may wait for this one, or null. The order tables depend on
+     * the money tables, because one coverage row describes both.
      */
     private GroupSlot prerequisite(final GroupSlot slot)
     {
@@ -549,7 +557,10 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         return limit.eventSeq() < mark.eventSeq() ? limit : mark;
     }
 
-    /** A group that has almost caught up holds "main" and "synced" back, and is level once it has reached both. */
+    /**
+     * Moves groups that have caught up to phase LEVEL. Once a group is close, "main" and "synced" wait for it, and it
+     * becomes LEVEL when it has reached both.
+     */
     private void level(final long main, final long synced) throws InterruptedException
     {
         for (final GroupSlot slot : slots)
@@ -559,7 +570,8 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             {
                 continue;
             }
-            // Another bridge's row is a check or two old, in which "main" may have gone far.
+            // Another bridge's progress row is one or two checks old, so compare it with an equally old position of
+            // "main".
             final boolean isClose = slot.isLocal() && null != slot.pass ? slot.pass.storedSeq() + closeEvents >= main :
                 group.published().eventSeq() + closeEvents >= earlierMainSeq;
             final GroupSlot first = prerequisite(slot);
@@ -577,7 +589,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         lastMainSeq = main;
     }
 
-    /** The group's pass writes no coverage, so it ends first. */
+    /** Moves the group to phase LEVEL. Its current pass writes no coverage rows, so that pass must end first. */
     private void becomeLevel(final GroupSlot slot, final GroupPhase phase) throws InterruptedException
     {
         if (null != slot.pass)
@@ -592,7 +604,7 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         LOG.info("sink {} has filled the tables {}", store.name(), slot.name());
     }
 
-    /** Ends the level passes that have met, so that one pass takes over their groups. */
+    /** Ends the LEVEL passes whose positions are close, so that one pass takes over their groups. */
     private void merge()
     {
         final List<ProjectionPass> candidates = new ArrayList<>(slots.stream()
@@ -668,7 +680,10 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
             .reduce(ofTrades, (lowest, next) -> next.eventSeq() < lowest.eventSeq() ? next : lowest);
     }
 
-    /** Returns the count of node changes whose losses every group has made good. Any thread may call this. */
+    /**
+     * Returns the number of store node changes after which every group has repaired its lost rows. Any thread may call
+     * this.
+     */
     long repairedChangeCount()
     {
         return repairedChangeCount;
@@ -702,7 +717,10 @@ final class ProjectionScheduler implements ProjectionPass.Host, AutoCloseable
         return slots.stream().map((slot) -> slot.status(tradesSeq)).toList();
     }
 
-    /** A group that is being filled is no evidence of what a restore has lost, so it needs no proof of the chain. */
+    /**
+     * A group that is being filled need not wait until the chain is verified, because its rows are not used as evidence
+     * of what a restore has lost.
+     */
     @Override
     public long limit(final boolean isFilling)
     {

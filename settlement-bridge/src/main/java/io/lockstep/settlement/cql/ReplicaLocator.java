@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Set;
 
-/** Finds the nodes that store a row. A wrong answer costs the store a hop, and nothing else. Thread-safe. */
+/** Finds the nodes that store a row. A wrong answer only costs the store an extra network hop. Thread-safe. */
 interface ReplicaLocator
 {
     /** Returns a set that is equal for rows with the same replicas. */

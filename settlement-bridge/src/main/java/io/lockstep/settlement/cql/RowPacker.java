@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Packs rows into requests. A request costs the store more than a row, and a partition more than a further row of it.
- * So a partition's rows stay together, and partitions with the same replicas share a request, which the driver sends to
- * one of them. Immutable.
+ * Packs rows into requests. For the store, an extra request costs more than an extra row, and an extra partition more
+ * than an extra row in the same partition. So a partition's rows stay together, and partitions with the same replicas
+ * share a request, which the driver sends to one of those replicas. Immutable.
  */
 final class RowPacker
 {
@@ -47,7 +47,10 @@ final class RowPacker
         }
     }
 
-    /** @param maxSharedBytes limits a request of several partitions. Stores warn of the size of no other. */
+    /**
+     * @param maxSharedBytes limits a request that spans several partitions. Stores log size warnings only for such
+     *     requests.
+     */
     RowPacker(final int maxPartitions, final int maxSharedBytes, final ReplicaLocator locator)
     {
         this.maxPartitions = maxPartitions;

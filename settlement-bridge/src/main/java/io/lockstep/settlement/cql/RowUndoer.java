@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Takes a lost history out of the rows. The store must have all events up to the fork. The work
- * depends on the lost events and on the rows that they have changed.
+ * Removes a lost history from the rows. The store must have all events up to the fork. The amount of work depends on
+ * the lost events and on the rows that they have changed.
  * <p>
- * {@link #plan} only reads. {@link #apply} may stop anywhere: a new instance then finishes the undo, because plans rest
- * on shared rows and on rows that are not undone yet. Single-threaded.
+ * {@link #plan} only reads. {@link #apply} may be interrupted anywhere, and a new instance then finishes the undo. That
+ * works because a plan uses only rows from before the fork and rows that are not undone yet. Single-threaded.
  */
 final class RowUndoer
 {
@@ -66,13 +66,13 @@ final class RowUndoer
     /**
      * @param furthestSeq the highest event of the store's progress.
      * @param next the cluster's first event after the fork.
-     * @throws UndoRejectedException if the store has more than the known lost events.
+     * @throws UndoRejectedException if the store has rows of events beyond the known lost ones.
      */
     WriteTimestamps.Stamp plan(final long furthestSeq, final SettlementEvent next, final WriteTimestamps timestamps)
     {
         if (timestamps.stamps().stream().anyMatch((earlier) -> earlier.sharedSeq() > fork.sharedSeq()))
         {
-            // No lost event names the rows that carry that fork's number.
+            // That undo stamped rows with its own fork's eventSeq, and the lost events do not identify those rows.
             throw new UndoRejectedException("an earlier undo has restored rows as of a later event than this fork");
         }
         final StateRestorer state = new StateRestorer(fork, plan);
@@ -103,7 +103,7 @@ final class RowUndoer
         orders.finish();
         buckets.stream().filter(this::hasNoSharedRow).forEach(plan.deleted::add);
 
-        // Rows are written before the progress that covers them.
+        // Rows are written before their progress row, so look for rows just beyond the last known lost event.
         plan.readLost(List.of(RowKey.of(Table.SETTLED_TRADES, lastTradeId + 1)));
         pages.ifPresent((it) -> plan.readLost(
             List.of(CompactProjection.keyOf(CompactKey.ofBlock(CompactLayout.blockOf(lastLost.eventSeq() + 1))))));
@@ -163,7 +163,10 @@ final class RowUndoer
         }
     }
 
-    /** The buckets of market_trades count trades, and those of the group records count events. */
+    /**
+     * Whether a filled_buckets row names the bucket that contains the fork. market_trades is bucketed by trade id, and
+     * the tables of the group RECORDS by eventSeq.
+     */
     private boolean isBucketOfFork(final Row row)
     {
         if (Table.FILLED_BUCKETS != row.table() || Table.ORDER_HISTORY.cqlName().equals(row.get("of_table")))
@@ -190,7 +193,7 @@ final class RowUndoer
         plan.deleted.forEach(delete);
         target.await();
 
-        // The keys of a copy of client ids follow from the rows that were copied, so those are deleted later.
+        // Delete client_ids rows last: the keys of a copy are derived from the rows that were copied.
         final NavigableMap<Long, List<RowKey>> clientIds = new TreeMap<>();
         final RowMapper rows = mapper(EnumSet.complementOf(EnumSet.of(TableGroup.COMPACT)));
         final Projection pages = new CompactProjection(System::currentTimeMillis, store, (eventSeq) -> false, false);
@@ -198,7 +201,8 @@ final class RowUndoer
         {
             final List<Row> all = new ArrayList<>(rows.map(batch));
             all.addAll(groups.contains(TableGroup.COMPACT) ? pages.map(batch, Instant.MIN) : List.of());
-            // The store may lack the lost order, and the row then still names an earlier one.
+            // Delete only rows that a lost event wrote. If the store lacks the lost order, the row still names an
+            // earlier one.
             plan.readLost(all.stream().filter((row) -> Table.ORDERS_BY_CLIENT_ID == row.table()).map(Row::key).toList())
                 .forEach((row) -> delete.accept(row.key()));
             for (final Row row : all.stream().filter(this::isWhollyLost).toList())
@@ -221,7 +225,7 @@ final class RowUndoer
         }
     }
 
-    /** The plan has the other rows. */
+    /** Whether the row can simply be deleted. All other rows are handled by the plan. */
     private boolean isWhollyLost(final Row row)
     {
         return switch (row.table())

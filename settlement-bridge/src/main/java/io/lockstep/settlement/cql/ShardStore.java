@@ -41,7 +41,10 @@ record ShardStore(
         return StoreProgress.read(session, configuration.cqlKeyspace(), range);
     }
 
-    /** Returns the id of the progress row from which settled_trades resumes. "trades" vouches for the balances too. */
+    /**
+     * Returns the id of the progress row from which settled_trades resumes. The row "trades" also covers the balances,
+     * so it is used only if they are written with the trades.
+     */
     String tradesId()
     {
         return hasBalancesWithTrades() ? CqlSink.TRADES : Table.SETTLED_TRADES.cqlName();

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Plans the undo of balances, accounts, instruments and fees. A balance follows from its first lost leg. The others
- * come from a snapshot; if that is later than the fork, the events in between write the same values again.
+ * Plans the undo of balances, accounts, instruments and fees. A balance is derived from its first lost leg. The other
+ * rows come from a snapshot; if that is later than the fork, the events in between write the same values again.
  * <p>
- * Nothing tells which shared event last changed such a row, so it gets the number and time of the fork.
+ * The last event before the fork that changed such a row is unknown, so the row gets the fork's eventSeq and time.
  */
 final class StateRestorer
 {
@@ -33,7 +33,7 @@ final class StateRestorer
     private final RowBatch batch = new RowBatch(System::currentTimeMillis, KeyRange.ALL);
     private final ReferenceRowBuilder reference = new ReferenceRowBuilder(batch);
     private final Map<RowKey, LedgerLeg> firstLegs = new HashMap<>();
-    /** Whether the lost history has created the row. */
+    /** The rows that the lost history has changed. The value is true if it also created the row. */
     private final Map<RowKey, Boolean> changed = new HashMap<>();
 
     StateRestorer(final Fork fork, final UndoPlan plan)

@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * Plans the undo of the group statistics. Sums lose the lost events that they include. A candle's high and low cannot
- * be subtracted, so it is added up again: from its whole minutes, and from the trades of the fork's minute.
+ * Plans the undo of the table group STATISTICS. The lost events are subtracted from the sums that include them. A
+ * candle's high and low cannot be subtracted, so the candle is rebuilt from its whole minutes and from the trades of
+ * the fork's minute.
  */
 final class StatisticsRestorer
 {

@@ -26,9 +26,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds a table that was dropped or truncated, also while the bridge was down. Neither leaves a trace that all stores
- * share, so the watcher notes the key of one row of each table, and looks that row up when the sink opens and every few
- * seconds. A table that an upgrade adds has no such {@link Witness} until it has a row.
+ * Detects a table that was dropped or truncated, even while the bridge was down. Stores have no common way to report
+ * either. So the watcher remembers the key of one row of each table, its {@link Witness}, and looks that row up when
+ * the sink opens and every few seconds. A table that an upgrade adds has no witness until it has a row.
  * <p>
  * The sink's thread calls it, except for {@link #onRows}. The periodic queries run on a thread of their own.
  */
@@ -37,7 +37,7 @@ final class TableWatcher
     private static final Logger LOG = LoggerFactory.getLogger(TableWatcher.class);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long CLOSE_TIMEOUT_S = 3;
-    /** A row with less time left is no witness. */
+    /** A row that expires sooner than this is not chosen as a witness. */
     private static final long MIN_LIFE_SECONDS = TimeUnit.HOURS.toSeconds(1);
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -83,7 +83,8 @@ final class TableWatcher
         sentSeq = heldSeq;
         store.load().forEach((witness, ttlSeconds) ->
         {
-            // A crash of the store may have lost a later row, which is about to be written again.
+            // Drop a witness beyond the resume position: a store crash may have lost its row, which is about to be
+            // rewritten.
             if (witness.eventSeq() > heldSeq || !store.tables().contains(witness.table()) ||
                 witness.retentionSeconds() != store.retentionSeconds(witness.table()))
             {
@@ -125,7 +126,7 @@ final class TableWatcher
         }
     }
 
-    /** A witness ends well before its row, whatever the clocks say. */
+    /** Stores a witness with three quarters of its row's remaining TTL, so that it expires first despite clock skew. */
     private void save(final Witness witness, final long lifeSeconds)
     {
         final long ttlSeconds = lifeSeconds - lifeSeconds / 4;
@@ -133,7 +134,7 @@ final class TableWatcher
         watch(witness, ttlSeconds);
     }
 
-    /** A successor is chosen after half of a witness's time, so that the two overlap. */
+    /** Watches a witness. Its successor is chosen after half of its TTL, so that the two overlap. */
     private void watch(final Witness witness, final long ttlSeconds)
     {
         final long nowMs = System.currentTimeMillis();
@@ -233,7 +234,7 @@ final class TableWatcher
         }
         catch (final DriverException ex)
         {
-            // An outage is the writers' business.
+            // An outage proves nothing about the tables, and the writers handle it.
             return new Finding(List.of(), !(ex instanceof InvalidQueryException));
         }
     }
@@ -249,7 +250,10 @@ final class TableWatcher
         return WitnessStore.MISSING != lifeSeconds;
     }
 
-    /** The next session decides by the stored witnesses, and schema_version may have been truncated too. */
+    /**
+     * Stores the missing rows' witnesses again, because the next session checks only stored witnesses, and
+     * schema_version may have been truncated too.
+     */
     private void keep(final Finding finding)
     {
         try

@@ -5,14 +5,14 @@ import org.agrona.concurrent.NanoClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds back the requests of the other tables while a batch of trades is slow. A busy store serves requests in turn, so
- * the trades would wait behind ten times as many rows. Each batch leaves the gate open at first, so no table starves.
- * Thread-safe.
+ * Holds back the requests of the other tables while a batch of trades is slow. A busy store serves requests in arrival
+ * order, so the trades would wait behind ten times as many rows. The gate stays open at the start of each batch, so no
+ * table starves. Thread-safe.
  */
 final class TradePriorityGate
 {
     static final long MIN_GRACE_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** Trades that take longer wait for something else than the store's capacity. */
+    /** The gate reopens after this time, because trades that take longer are not waiting for the store's capacity. */
     static final long MAX_CLOSED_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int ROUND_TRIPS_OF_CHECK = 5;
@@ -20,7 +20,10 @@ final class TradePriorityGate
     private final NanoClock clock;
     private boolean isWriting;
     private long beginNs;
-    /** Stands for the round trip, which is long for a distant store even if that is idle. */
+    /**
+     * The fastest write seen. It estimates the round trip, which is long for a distant store even when the store is
+     * idle.
+     */
     private long quickestNs;
     private long graceNs;
     private boolean hasStoredSinceCheck;
@@ -35,7 +38,10 @@ final class TradePriorityGate
         begin(1);
     }
 
-    /** The writer of trades renews its lease and records positions, so the next trades wait for that. */
+    /**
+     * Call this when the writer of trades starts to renew its lease and record positions. The next trades wait for that
+     * work, so it gets the same priority.
+     */
     synchronized void onCheckBegun()
     {
         if (hasStoredSinceCheck)

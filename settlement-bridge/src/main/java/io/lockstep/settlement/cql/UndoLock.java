@@ -44,7 +44,8 @@ final class UndoLock
     /** Returns another bridge that has neither released one of these leases nor let it expire, or null. */
     String findWriter(final Collection<String> leaseIds)
     {
-        // Each lease is read every time, so that all of them expire together.
+        // Read every lease on each call, without stopping at the first holder, so that all expiry timers run
+        // concurrently.
         return leaseIds.stream().filter((id) -> !ID.equals(id) && !id.endsWith(CqlWriterLease.ASKED))
             .map((id) -> leases.computeIfAbsent(id, (any) -> new CqlWriterLease(id, known.owner(), nanoClock))
             .liveHolder(rows.read(id)))

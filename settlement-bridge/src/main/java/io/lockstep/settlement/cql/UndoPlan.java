@@ -23,7 +23,10 @@ final class UndoPlan
         this.sharedSeq = sharedSeq;
     }
 
-    /** Returns the stored rows that a lost event has written. A repeated undo so passes over those that it has done. */
+    /**
+     * Returns the stored rows that a lost event has written. A repeated undo thus skips the rows that it has already
+     * undone.
+     */
     List<Row> readLost(final Collection<RowKey> keys)
     {
         final List<Row> rows = store.read(keys).stream().filter((row) -> lastSeqOf(row) > sharedSeq).toList();

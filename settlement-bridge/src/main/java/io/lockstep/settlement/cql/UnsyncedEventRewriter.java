@@ -37,7 +37,9 @@ final class UnsyncedEventRewriter implements AutoCloseable
     private long storedSeq;
     private Throwable failure;
 
-    /** @param targets supplies a target without memory for each window. */
+    /**
+     * @param targets supplies a new target, without state from earlier events, for each window of events to rewrite.
+     */
     UnsyncedEventRewriter(
         final String name, final EventJournal journal, final int batchEvents, final Supplier<Target> targets)
     {
@@ -60,7 +62,10 @@ final class UnsyncedEventRewriter implements AutoCloseable
         notifyAll();
     }
 
-    /** The rewrite never overtakes the first write, whose aggregates would then continue from rows unknown to it. */
+    /**
+     * Lets the rewrite advance to this event. It must never overtake the first writer, whose aggregates would otherwise
+     * continue from rows that the first writer does not know.
+     */
     synchronized void onStored(final long eventSeq)
     {
         storedSeq = eventSeq;

@@ -23,7 +23,9 @@ final class UnsyncedRowCache implements RowReader
         EnumSet.of(Table.CANDLES, Table.TRADE_DAYS, Table.ACCOUNT_STATISTICS, Table.WITHDRAWAL_HOLDS);
 
     private final Map<RowKey, Row> unsynced = new ConcurrentHashMap<>();
-    /** Rows of client_ids are read by partition, and have their event in their blob. */
+    /**
+     * Rows of client_ids have a map of their own, because they are read by partition and keep their eventSeq in a blob.
+     */
     private final Map<RowKey, Row> unsyncedIds = new ConcurrentHashMap<>();
     private final RowReader store;
 

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The key of one row that a table must have. It is stored as the id of a row of schema_version.
+ * The key of one row that a table must have, so that its absence reveals a dropped or truncated table. It is stored as
+ * the id of a row of schema_version.
  *
  * @param key the primary key's columns, encoded.
  * @param eventSeq the row is stored once this event is.

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 final class WitnessStore
 {
     static final String SKIPPED_EVENTS = "skipped_events";
-    /** The life of a row that is not there. */
+    /** The remaining lifetime that is returned for a row that does not exist. */
     static final long MISSING = -1;
-    /** The life of a row that never expires, which is also the TTL of such a row. */
+    /** The remaining lifetime of a row that never expires. It is also the TTL of such a row. */
     static final long FOR_EVER = 0;
 
     private final CqlSession session;
@@ -46,7 +46,8 @@ final class WitnessStore
         versionTable = keyspace + '.' + CqlSchema.VERSION_TABLE;
         for (final Table table : Table.values())
         {
-            // Without its progress the sink refills all tables anyway. An omitted table may be dropped.
+            // settlement_progress needs no witness: without it the sink refills all tables anyway. An omitted table may
+            // be dropped.
             if (Table.SETTLEMENT_PROGRESS != table && !configuration.cqlOmittedGroups().contains(table.group()))
             {
                 final List<String> columns = table.columns();
@@ -127,7 +128,7 @@ final class WitnessStore
             return MISSING;
         }
         final long ttlSeconds = IntStream.range(1, row.size()).map(row::getInt).max().orElse(0);
-        // A later write may give the row today's retention.
+        // A later write may apply the currently configured retention to the row, so use the shorter of the two.
         return FOR_EVER == ttlSeconds || FOR_EVER == layout.retentionSeconds ?
             Math.max(ttlSeconds, layout.retentionSeconds) : Math.min(ttlSeconds, layout.retentionSeconds);
     }

@@ -13,16 +13,16 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Raises the write timestamps of the events after each undone fork. Their numbers were used before, so their rows must
- * win against the lost rows and against the undo's tombstones. Earlier events keep their timestamps, so rewriting them
- * still changes nothing. Each fork is a row of schema_version. Immutable.
+ * Raises the write timestamps of the events after each undone fork. Those events reuse the eventSeqs of lost events, so
+ * their rows must win against the lost rows and against the undo's tombstones. Earlier events keep their timestamps, so
+ * rewriting them still changes nothing. Each fork is a row of schema_version. Immutable.
  */
 public record WriteTimestamps(List<Stamp> stamps)
 {
     static final WriteTimestamps NONE = new WriteTimestamps(List.of());
 
     private static final String PREFIX = "fork ";
-    /** Covers lost events that no record knows, and whose rows were in flight. */
+    /** Extra shift that covers lost events which no loss record lists, but whose rows were in flight. */
     private static final long MARGIN_EVENTS = 1_000_000;
 
     /**
@@ -115,7 +115,7 @@ public record WriteTimestamps(List<Stamp> stamps)
         {
             return micros;
         }
-        // A page or a block that spans the fork has the time of a shared event.
+        // A page or block that spans the fork has the time of an event before the fork, so decide by its eventSeq.
         final long eventSeq = CompactRow.eventSeqOf((ByteBuffer)row.get(CompactTable.DATA));
         final Stamp stamp = before(eventSeq);
 
@@ -128,7 +128,10 @@ public record WriteTimestamps(List<Stamp> stamps)
         return !isWallClock(micros) && micros - RowMapper.MUTABLE_BASE_MICROS - eventSeq >= MARGIN_EVENTS;
     }
 
-    /** The groups' own progress rows have such timestamps. No event number reaches them. */
+    /**
+     * Whether a write timestamp is a wall-clock time, as in the groups' own progress rows. Timestamps derived from an
+     * eventSeq never get this high.
+     */
     static boolean isWallClock(final long micros)
     {
         return micros > RowMapper.MUTABLE_BASE_MICROS + RowMapper.MUTABLE_BASE_MICROS / 2;

@@ -119,7 +119,7 @@ public final class EventReplayer implements AutoCloseable
         }
         final CheckpointFolder folder =
             new CheckpointFolder(checkpoints.dir(), reader.kind(), configuration.clusterKeyFile());
-        // Only a later event can prove a checkpoint.
+        // A checkpoint is verified with the event after it, so it must lie before the end.
         final CheckpointFolder.Found found = folder.newest(
             (saved) -> saved.last().position() < end && reader.canBeginAfter(saved),
             (saved) -> ChainProbe.mismatch(source(), saved.last()));

@@ -48,8 +48,9 @@ final class DiskGeneration implements Generation
 {
     private static final RollCycle CYCLES = RollCycles.TEN_MINUTELY;
     /**
-     * How far the count trails the real time at most, and so the files of a generation at least. A new appender visits
-     * every cycle from the first file to the last, so a wider gap would stall the start after a rollback.
+     * How many cycles the file count trails real time at most, which is also the least number of files that a
+     * generation can have. A new appender visits every cycle from the first file to the last, so a wider gap would
+     * stall the start after a rollback.
      */
     private static final int CYCLES_BEHIND = 20_000;
     private static final int HEADER_LENGTH = 32;
@@ -58,7 +59,10 @@ final class DiskGeneration implements Generation
     private static final int LENGTH_OFFSET = 24;
     private static final int CRC_OFFSET = 28;
     private static final int BLOCK_LENGTH = 16 * 1024 * 1024;
-    /** More than an event and an array of Chronicle's index, which one append may write. */
+    /**
+     * The least space allocated ahead of the appender. One append may write an event and an array of Chronicle's index,
+     * and this exceeds both together.
+     */
     private static final int MIN_AHEAD_BYTES = 128 * 1024;
     private static final int ALLOCATION_BYTES = 2 * MIN_AHEAD_BYTES;
 
@@ -83,7 +87,9 @@ final class DiskGeneration implements Generation
     private final JournalLimit limit;
     private final EpochClock clock;
     private final SingleChronicleQueue queue;
-    /** The journal and each cursor. The folder is never deleted under them. */
+    /**
+     * The reference count: one for the journal and one for each cursor. The folder is not deleted while it is in use.
+     */
     private final AtomicInteger holders = new AtomicInteger(1);
     private final List<Segment> segments = new ArrayList<>();
     private final UnsafeBuffer excerpt = new UnsafeBuffer(new byte[HEADER_LENGTH + EventStream.MAX_EVENT_LENGTH]);
@@ -214,7 +220,8 @@ final class DiskGeneration implements Generation
             writtenBytes = document.wire().bytes().write(excerpt.byteArray(), 0, HEADER_LENGTH + length)
                 .writePosition();
         }
-        // Chronicle passes over a file that a killed process has closed.
+        // The appender may be in a later cycle than expected, because Chronicle skips a file that a killed process has
+        // closed.
         if (null == open || appender.cycle() != cycle)
         {
             cycle = appender.cycle();
@@ -233,7 +240,10 @@ final class DiskGeneration implements Generation
         }
     }
 
-    /** Writes back what it reads, because Chronicle's index may lie there. An interrupt would close a channel. */
+    /**
+     * Allocates the file's next block by writing it. Existing bytes are written back, because Chronicle's index may lie
+     * there. It uses no FileChannel, because an interrupt would close that.
+     */
     private void allocate() throws IOException
     {
         try (RandomAccessFile file = new RandomAccessFile(open.file, "rw"))
@@ -335,7 +345,7 @@ final class DiskGeneration implements Generation
         private final byte[] bytes = new byte[HEADER_LENGTH + EventStream.MAX_EVENT_LENGTH];
         private final UnsafeBuffer header = new UnsafeBuffer(bytes);
         private final CRC32C readCrc = new CRC32C();
-        /** Created by the first use, because that opens the oldest file, which may just be evicted. */
+        /** Created lazily, because creating it opens the oldest file, which may be evicted at that very moment. */
         private ExcerptTailer tailer;
         private long readSeq;
 

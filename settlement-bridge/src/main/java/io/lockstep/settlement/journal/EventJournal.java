@@ -55,7 +55,10 @@ public final class EventJournal implements AutoCloseable
     /** The last event of each discarded generation that is still on disk, by its folder. */
     private final Map<Path, Checkpoint> discardedEnds = new HashMap<>();
     private final Map<Path, DiskGeneration> discardedContents = new HashMap<>();
-    /** The marks that the disk had no room for, by their folder. An unmarked generation survives only as the newest. */
+    /**
+     * By folder, the marker files that could not be written because the disk was full. A generation without its marker
+     * is kept only if it is the newest.
+     */
     private final Map<Path, String> unwrittenMarks = new HashMap<>();
     private long generation;
     private long diskRetryMs;
@@ -559,7 +562,10 @@ public final class EventJournal implements AutoCloseable
     {
         private final Generation source;
         private final Generation.Cursor cursor;
-        /** The generation's first event when the cursor was positioned. If that rises, its file may be gone. */
+        /**
+         * The generation's first event when the cursor was positioned. If the first event moves up, the cursor's file
+         * may have been deleted.
+         */
         private long knownFirstSeq;
         /** 0 until the first seek or event. */
         private long nextSeq;

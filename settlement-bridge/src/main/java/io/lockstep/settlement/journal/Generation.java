@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import java.io.IOException;
 
-/** Consecutive events of the journal, of which the oldest may go at any time. One thread appends. */
+/** Consecutive events of the journal. The oldest may be evicted at any time. One thread appends. */
 interface Generation
 {
     /** A position in the events. Its methods may fail in any way if the event is evicted meanwhile. */
@@ -21,7 +21,7 @@ interface Generation
         void close();
     }
 
-    /** Returns 0 if there is no event. It rises before the earlier events go. */
+    /** Returns 0 if there is no event. The value is raised before the earlier events are evicted. */
     long firstEventSeq();
 
     /** Returns the disk space that the events take. */

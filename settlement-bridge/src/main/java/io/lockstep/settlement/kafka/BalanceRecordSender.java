@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
  */
 final class BalanceRecordSender implements AutoCloseable
 {
-    /** All that a record needs, because the sink's state belongs to its thread. */
+    /** Holds everything that a record needs, because other threads must not read the sink's state. */
     record Leg(LedgerLeg leg, byte[] key, ReferenceData.Asset asset, long siteEpoch, byte[] eventSeqText)
     {
     }

@@ -66,15 +66,23 @@ public final class KafkaSink implements EventSink
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
     /** A send that blocks longer on metadata or buffer memory fails, and the sink is reopened. */
     private static final int MAX_BLOCK_MS = 5_000;
-    /** Small, so that a batch's first events are compressed while its last legs are still in flight. */
+    /**
+     * Chunks are small, so that a batch's first events are compressed while its last balance legs are still in flight.
+     */
     private static final int CHUNK_EVENTS = 100;
     private static final int MAX_CHUNKS_IN_FLIGHT = 10;
     /** Without a linger the first record is sent alone, and a chunk takes several requests instead of one. */
     private static final long MIN_LINGER_MS = 1;
-    /** A batch interval makes batches larger, and says that latency matters less. The linger is a tenth of it. */
+    /**
+     * The linger is a tenth of the batch interval. Setting an interval makes batches larger, and implies that latency
+     * matters less.
+     */
     private static final long LINGERS_PER_INTERVAL = 10;
     private static final long MAX_LINGER_MS = 5;
-    /** After compression. Expanded, a batch still fits the 1 MiB that a broker allows if it stores it so. */
+    /**
+     * The batch size after compression. Decompressed, a batch still fits the 1 MiB limit of a broker that stores it
+     * uncompressed.
+     */
     private static final int BATCH_BYTES = 64 * 1024;
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
     private static final long END_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
@@ -110,7 +118,10 @@ public final class KafkaSink implements EventSink
     private BalanceRecordSender legs;
     private String otherWriter;
     private SinkPosition held;
-    /** The event before {@link #held}. It has a successor, with which even idle nodes can prove it. */
+    /**
+     * The event before {@link #held}. The nodes verify a position by delivering the next event, so even idle nodes can
+     * verify this one.
+     */
     private SinkPosition heldBefore = SinkPosition.EMPTY;
     /** A pending halt, to be thrown when the sink is next opened; or null. */
     private SinkHaltedException halt;
@@ -193,7 +204,10 @@ public final class KafkaSink implements EventSink
         deleteTopics(topics);
     }
 
-    /** Kafka cannot truncate a suffix, so the topics begin anew: at the fork, or where they ended before it. */
+    /**
+     * Kafka cannot delete the end of a topic, so the topics are recreated. They begin at the fork, or at their former
+     * end if that was earlier.
+     */
     @Override
     public void undo(final Fork fork, final SettlementEvent next) throws Exception
     {
@@ -227,7 +241,10 @@ public final class KafkaSink implements EventSink
         recentSeeds.cutBackTo(fork);
     }
 
-    /** Only this bridge has the seed. So it takes the lease first, and keeps it until it is opened again. */
+    /**
+     * Only this bridge has the topic seed. So it takes the lease before the wipe, and keeps it until the sink is
+     * reopened.
+     */
     @Override
     public void wipeToRecent() throws Exception
     {
@@ -355,7 +372,10 @@ public final class KafkaSink implements EventSink
         return held;
     }
 
-    /** The writer may be idle until its last record has expired. */
+    /**
+     * Tracks the position while another bridge writes. It is also saved locally, because that writer may stay idle
+     * until its last record has expired.
+     */
     private SinkPosition standBy() throws Exception
     {
         final long end = tails.endOffset(outputs);
@@ -373,7 +393,10 @@ public final class KafkaSink implements EventSink
         return held;
     }
 
-    /** Under load the topic's last record is young, so the position is not worth an fsync. */
+    /**
+     * Saves the position locally if the topic has not grown. Under load the topic's last record is far from expiry, so
+     * saving is not worth an fsync.
+     */
     private void keepIfIdle(final long endOffset, final Checkpoint base)
     {
         if (endOffset == seenEndOffset)
@@ -632,7 +655,7 @@ public final class KafkaSink implements EventSink
             .add(RecordHeaders.CHAIN_HASH, RecordHeaders.unsignedText(event.chainHash()))
             .add(RecordHeaders.CHAIN_ID, chainIdText)
             .add(RecordHeaders.POSITION, RecordHeaders.text(event.position()));
-        // reference.data has the header too, because its records never expire.
+        // Records of reference.data carry this header too, because they never expire.
         if (null != baseText)
         {
             record.headers().add(RecordHeaders.STARTS_AFTER, baseText);

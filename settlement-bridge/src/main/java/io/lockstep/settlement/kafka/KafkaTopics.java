@@ -41,7 +41,7 @@ public final class KafkaTopics
     {
     }
 
-    /** Returns the cure for one of the topics that are made from events. */
+    /** Returns the advice on how to rebuild a topic that is derived from events. */
     static String rebuildAdvice(final String topic)
     {
         return "rebuild it: settlement rebuild-topic " + topic;

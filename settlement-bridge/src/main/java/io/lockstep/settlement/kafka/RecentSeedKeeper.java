@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a recent {@link TopicSeed} in the journal directory. Topics that are lost can then begin again without the
- * whole history, which alone has the events of reference.data. Single-threaded.
+ * Keeps a recent {@link TopicSeed} in the journal directory, from which lost topics can be restarted. Without it, the
+ * events of reference.data could only be recovered by replaying the whole history. Single-threaded.
  */
 final class RecentSeedKeeper
 {
@@ -46,7 +46,7 @@ final class RecentSeedKeeper
     /** @param position an event that all topics have, and that is not their last one. */
     void renewIfDue(final SinkPosition position)
     {
-        // A tool that only borrows the sink has no journal directory.
+        // Skip the renewal without a journal directory, as when a tool uses the sink.
         if (0 == position.eventSeq() || System.nanoTime() - dueNs < 0 || !Files.isDirectory(configuration.journalDir()))
         {
             return;
@@ -54,7 +54,7 @@ final class RecentSeedKeeper
         dueNs = System.nanoTime() + INTERVAL_NS;
         try
         {
-            // A refill from the first event must not displace the seed that could cut it short.
+            // Never replace a later seed: during a refill from the first event, that seed offers a shortcut.
             final TopicSeed kept = read();
             if (null == kept || kept.start().chainId() != position.chainId() ||
                 kept.start().eventSeq() < position.eventSeq())
@@ -72,7 +72,10 @@ final class RecentSeedKeeper
         }
     }
 
-    /** A seed of a lost history is of no use, and its higher event would keep a newer seed out. */
+    /**
+     * Moves the seed back to the fork. A seed of a lost history is useless, and its higher eventSeq would prevent its
+     * renewal.
+     */
     void cutBackTo(final SinkPosition fork)
     {
         final TopicSeed kept = read();

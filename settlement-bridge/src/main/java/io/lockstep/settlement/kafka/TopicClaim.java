@@ -125,7 +125,7 @@ public final class TopicClaim implements StoreClaim
         final List<String> own = new ArrayList<>();
         for (final String topic : existing)
         {
-            // A rebuild gives a topic a new id, but then the events prove whose it is.
+            // A rebuild gives a topic a new id, so if events are stored, their chain id decides who owns the topic.
             if (made.contains(entry(topic)) && (0 == stored ? made.contains(idEntry(topic)) : chainId == stored))
             {
                 own.add(topic);

@@ -222,7 +222,8 @@ public final class TopicProvisioner
     {
         return switch (setting)
         {
-            // The bridge has always set engine.outputs to for ever, so that value is no operator's choice.
+            // The bridge has always given engine.outputs unlimited retention, so that value is not an operator's choice
+            // to keep.
             case TopicConfig.RETENTION_MS_CONFIG -> KafkaTopics.ENGINE_OUTPUTS.equals(topic) ? wanted.equals(found) :
                 isKeptLongEnough(Long.parseLong(wanted), Long.parseLong(found));
             case TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG ->

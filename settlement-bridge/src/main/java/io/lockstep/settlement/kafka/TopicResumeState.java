@@ -42,7 +42,10 @@ final class TopicResumeState
     private final SinkPosition newest;
     private final long lastReferenceSeq;
     private final long[] lastLeg = new long[KafkaTopics.BALANCE_PARTITIONS];
-    /** The event of each partition's record at offset 0. It is read only for a refill from event 1, and else is 0. */
+    /**
+     * The eventSeq of each partition's record at offset 0. It is read only for a refill from event 1, and is otherwise
+     * 0.
+     */
     private final long[] firstLegSeq = new long[KafkaTopics.BALANCE_PARTITIONS];
     private final long firstReferenceSeq;
     private final SettlementConfiguration configuration;
@@ -103,7 +106,9 @@ final class TopicResumeState
         }
     }
 
-    /** Only reference.data has events from before the base. */
+    /**
+     * Returns the event up to which all topics are complete. Before the base, only reference.data needs to have events.
+     */
     private long completeSeq(final boolean hadReference, final boolean hadLegs, final TopicTracker tracker)
         throws Exception
     {
@@ -258,7 +263,10 @@ final class TopicResumeState
         return legKey(eventSeq, leg) <= lastLeg[partition];
     }
 
-    /** A record that reached a recreated topic hides the lack of all earlier ones, which cannot be put before it. */
+    /**
+     * Halts if a topic begins after an event that it should have. A recreated topic that already has a record cannot be
+     * refilled, because Kafka cannot insert records before it.
+     */
     private void requireNotBefore(final long firstSeq, final long eventSeq, final String topic)
     {
         if (eventSeq < firstSeq)

@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What topics need to begin after an event. The pending seed is a file in the journal directory, from before the
- * topics' deletion until engine.outputs has a record. A {@link RecentSeedKeeper} has another.
+ * What the topics need in order to begin after a given event instead of event 1. The pending seed is a file in the
+ * journal directory, which exists from before the topics are deleted until engine.outputs has a record. A {@link
+ * RecentSeedKeeper} keeps a second seed.
  *
  * @param start the event after which the topics begin.
  * @param references the events of reference.data up to there.

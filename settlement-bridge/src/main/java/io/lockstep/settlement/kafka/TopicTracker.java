@@ -26,12 +26,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Remembers the topics that the bridge writes in a file of the journal directory, and so finds those that were
- * recreated or have lost their first records, also while the bridge was down. Without the file, the topics count as
- * whole. Single-threaded.
+ * Remembers the topics that the bridge writes in a file of the journal directory. It thus detects topics that were
+ * recreated or have lost their first records, even while the bridge was down. Without the file, the topics count as
+ * complete. Single-threaded.
  * <p>
  * Retention deletes records too. So the tracker samples each topic's end offsets four times per retention period. A
- * record beyond the last sample but one is too young to have expired.
+ * record written after the second-latest sample is too young to have expired.
  */
 final class TopicTracker
 {
@@ -46,13 +46,15 @@ final class TopicTracker
     /** The offsets from which each partition must have its records, and when they were sampled. */
     private static final String KEPT = ".kept";
     private static final String KEPT_MS = ".kept.ms";
-    /** The sample that replaces it next. */
+    /** The newer sample, which will replace the kept offsets next. */
     private static final String NEXT = ".next";
     private static final String NEXT_MS = ".next.ms";
     /** The configured retention of engine.outputs, under which its samples were taken. */
     private static final String RETENTION = ".retention";
     private static final String UNLIMITED = "-1 -1";
-    /** An end offset of engine.outputs, the position in the record before it, and where the topic began. */
+    /**
+     * An end offset of engine.outputs, the sink position in the record before that offset, and where the topic began.
+     */
     private static final String LAST = ".last";
 
     private final SettlementConfiguration configuration;
@@ -218,7 +220,10 @@ final class TopicTracker
         }
     }
 
-    /** The operator may have set a retention of the topic's own. A quarter of it allows for the brokers' clocks. */
+    /**
+     * Whether retention may explain missing records. It reads the topic's own retention, which the operator may have
+     * set. A quarter of that period is allowed for the brokers' clock skew.
+     */
     private boolean mayHaveExpired(final String topic, final Admin admin) throws Exception
     {
         if (KafkaTopics.REFERENCE_DATA.equals(topic))
@@ -245,7 +250,9 @@ final class TopicTracker
             KafkaTopics.settings(topic, configuration).getOrDefault(TopicConfig.RETENTION_MS_CONFIG, "-1"));
     }
 
-    /** Takes the topic as it is. The age of its records is unknown, so any of them may expire. */
+    /**
+     * Accepts the topic's current state as the baseline. The age of its records is unknown, so any of them may expire.
+     */
     private void accept(final String topic, final TopicState state)
     {
         final String name = configuration.kafkaTopic(topic);
@@ -279,7 +286,7 @@ final class TopicTracker
 
     private void save()
     {
-        // A halt must be stored before the change that caused it.
+        // Save the halts first. Otherwise a restart could find the new topic state without the halt that it caused.
         if (halts.save() && !values.equals(saved) && Files.isDirectory(configuration.journalDir()))
         {
             try
@@ -291,7 +298,7 @@ final class TopicTracker
             }
             catch (final UncheckedIOException ex)
             {
-                // An older file makes a restart find the same changes again.
+                // This is safe: with the older file, a restart detects the same changes again.
                 if (!isUnwritable)
                 {
                     LOG.warn("cannot write {} yet: {}", file, ex.getMessage());

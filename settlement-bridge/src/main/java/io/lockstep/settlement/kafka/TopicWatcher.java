@@ -78,7 +78,8 @@ final class TopicWatcher implements AutoCloseable
         }
         catch (final ExecutionException ex)
         {
-            // One answer may come from a starting broker. Other failures are outages, which the lease reports.
+            // A starting broker may report a topic as unknown, so require two such answers in a row. Other failures are
+            // outages, which the lease reports.
             final boolean isMissing = ex.getCause() instanceof UnknownTopicOrPartitionException;
             if (isMissing && wasMissing)
             {

@@ -60,7 +60,8 @@ final class ArchiveSource
     /** @param chainId the exchange's. A file does not name its own, so the caller must link a chain to the exchange. */
     List<Chain> chains(final long chainId)
     {
-        // A node whose recording begins within a term writes a shorter file with the same end.
+        // Deduplicate by last hash: a node whose recording begins within a term writes a shorter file with the same
+        // end.
         final Map<Long, EventFileName> byLastHash = names.stream().collect(Collectors.toMap(EventFileName::lastHash,
             (name) -> name, BinaryOperator.minBy(Comparator.comparingLong(EventFileName::firstSeq))));
         final Set<Long> firstHashes = byLastHash.values().stream()

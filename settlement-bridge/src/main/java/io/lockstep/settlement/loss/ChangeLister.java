@@ -72,7 +72,7 @@ final class ChangeLister
                 highestAccountId = Math.max(highestAccountId, event.account().accountId());
                 change(event);
             };
-            // Beside their orders, these are listed if the audit trail shows them.
+            // Apart from their effects on orders, these events are listed only if the audit trail includes them.
             case GENESIS_RECORDED, ASSET_CREATED, INSTRUMENT_CREATED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED,
                 ORDER_CLOSED, COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ACCOUNT_CHANGED,
                 INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_MOVED, ORDER_LIST_CREATED,

@@ -69,7 +69,9 @@ enum CorrectionAction
     SET_FEATURE_LEVEL((to, it) -> to.setFeatureLevel(it.integer("featureLevel"))),
     SET_MAKER_PROTECTION((to, it) -> to.setMakerProtection(
         it.accountId(), it.integer("instrumentId"), it.number("maxQuantity"), it.number("intervalNs"))),
-    /** {@link CorrectionApplier} makes its command, because the countdown depends on the cluster's time. */
+    /**
+     * {@link CorrectionApplier} builds this command, because the timeout of the switch depends on the cluster's time.
+     */
     SET_DEAD_MANS_SWITCH(null),
     /** Its subject is the key's name. That is URL-encoded, because a principal's id may have a comma. */
     SET_MESSAGE_LIMIT((to, it) -> to.setMessageLimit(
@@ -82,7 +84,7 @@ enum CorrectionAction
     REVOKE_KEY((to, it) -> to.revokeApiKey(
         HexFormat.fromHexDigitsToLong(it.text("digest"), 0, 16),
         HexFormat.fromHexDigitsToLong(it.text("digest"), 16, 32))),
-    /** Its command is made from the lost event, because the sealed key does not belong in a list. */
+    /** This command is built from the lost event, because the sealed key must not appear in the list of corrections. */
     RESTORE_KEY(null),
     /** The record is known to be incomplete. An operator makes up for that, and waives the correction. */
     RECONCILE(null),
@@ -110,8 +112,9 @@ enum CorrectionAction
     }
 
     /**
-     * The copy of a Kafka record without a timestamp looks new. So its withdrawal is sent with a stale time, and the
-     * cluster stores that reject under the record's key.
+     * Repeats the reject of a withdrawal whose Kafka record had no timestamp, because a duplicate of that record would
+     * look new. The withdrawal is sent with a stale time, and the cluster stores the reject under the record's
+     * idempotency key.
      */
     private static long repeatReject(final ExchangeCommands to, final Correction it)
     {

@@ -20,11 +20,14 @@ import java.util.function.ToLongFunction;
 
 /**
  * Applies the open corrections of a record to the closed exchange. It may be interrupted and run again: the exchange's
- * own events tell which corrections it has, also when it no longer remembers their transfer ids. Single-threaded.
+ * own events show which corrections were applied, even after it has forgotten their transfer ids. Single-threaded.
  */
 final class CorrectionApplier
 {
-    /** The core takes a command with such a reason as a correction, although the exchange is closed. */
+    /**
+     * The core treats a command whose reason has this prefix as a correction, and accepts it although the exchange is
+     * closed.
+     */
     static final String REASON_PREFIX = "restore:";
 
     private static final int SYNC_INTERVAL = 5_000;
@@ -84,7 +87,7 @@ final class CorrectionApplier
             log.sync();
             throw ex;
         }
-        // The last sync closes the record, so a failure before it leaves this step to the next run.
+        // Do this before the last sync, which closes the record. After a failure here, the next run repeats the step.
         keepRestrictions(record);
         log.sync();
         return counts;
@@ -206,7 +209,10 @@ final class CorrectionApplier
         return outcome;
     }
 
-    /** Limits are repeated last, because a lower one would reject corrections. A higher one may be needed earlier. */
+    /**
+     * Sends a command. If it is rejected as BUSY, applies the lost change of the transfer capacity and retries. Limits
+     * are otherwise applied last, because a lower one would reject corrections.
+     */
     private Reply callWithRoom(final String reason, final ToLongFunction<ExchangeCommands> command) throws IOException
     {
         final Reply reply = call(reason, command);
@@ -225,14 +231,18 @@ final class CorrectionApplier
         {
             return (to) -> it.action().send(to, it, keyEvents.get(it.eventSeq()));
         }
-        // An overdue switch fires at once. The upper bound matters if the cluster's time is behind the lost one's.
+        // An overdue switch fires at once. The upper bound matters if the cluster's time is behind that of the lost
+        // history.
         final long deadlineNs = it.number("deadlineNs");
         final long countdownNs =
             0 == deadlineNs ? 0 : Math.max(1, Math.min(deadlineNs - clusterTimeNs(), MAX_COUNTDOWN_NS));
         return (to) -> to.cancelAllAfter(it.accountId(), it.integer("instrumentId"), countdownNs);
     }
 
-    /** A closed exchange emits no events, so a repeat of its closure makes one with the time. It is read once. */
+    /**
+     * Returns the cluster time, which is read only once. A closed exchange emits no events, so it is closed again to
+     * get an event that carries the time.
+     */
     private long clusterTimeNs() throws IOException
     {
         if (0 == clusterTimeNs)
@@ -259,8 +269,8 @@ final class CorrectionApplier
     }
 
     /**
-     * Restores the freezes and halts that operators made after the history was read, and that a correction has lifted.
-     * An operator may race with a repair too, so this repeats until the events show nothing to repair.
+     * Reapplies the freezes and halts that operators made after the history was read, and that a correction has lifted.
+     * An operator may race with this repair too, so it repeats until the events show nothing to repair.
      */
     private void keepRestrictions(final LossRecord record) throws IOException
     {
@@ -291,7 +301,10 @@ final class CorrectionApplier
         }
     }
 
-    /** A status that is set after the halt would let that market trade. */
+    /**
+     * Whether a market status correction before this one is still open. Applied after the halt, it would let that
+     * market trade.
+     */
     private static boolean followsOpenStatus(final CorrectionLog log, final String id)
     {
         return log.openIds().stream().takeWhile((other) -> !other.equals(id))
@@ -316,7 +329,10 @@ final class CorrectionApplier
         };
     }
 
-    /** Every lost trade plans a price, which must not keep an exchange of a lower feature level closed. */
+    /**
+     * The outcome of a correction that the feature level does not support. A reference price is waived, because every
+     * lost trade plans one, and that must not keep the exchange closed.
+     */
     private static CorrectionLog.Outcome unsupported(final Correction correction)
     {
         if (CorrectionAction.SET_REFERENCE_PRICE != correction.action())

@@ -29,13 +29,13 @@ final class CorrectionLog
     enum Outcome
     {
         APPLIED,
-        /** The exchange was as the correction would have left it. */
+        /** The exchange was already in the state that the correction would have produced. */
         DUPLICATE,
         FAILED,
         WAIVED,
         /** Its line was deleted from corrections.csv. */
         PRUNED,
-        /** A later record has it. */
+        /** A later record has taken the correction over. */
         SUPERSEDED
     }
 
@@ -74,7 +74,8 @@ final class CorrectionLog
         {
             final String line = open.remove(id);
             isUntouched = false;
-            // The cluster's events show a repeated reject as a reject, so it cannot prove that they have the record.
+            // A repeated reject appears in the cluster's events only as a reject, so it cannot prove that this record
+            // was applied.
             if (Outcome.APPLIED == outcome && CorrectionAction.REPEAT_REJECT != Correction.of(line).action())
             {
                 lastAppliedId = id;

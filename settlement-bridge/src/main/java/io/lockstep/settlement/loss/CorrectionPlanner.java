@@ -43,8 +43,9 @@ import java.util.function.Predicate;
 final class CorrectionPlanner
 {
     /**
-     * The settings need the raised level. The other corrections must precede it: from level 8 on they need the
-     * restore's token, which a backup of a lower level lacks.
+     * The corrections that come last: raising the feature level, and the settings that need the raised level. All
+     * others must come first, because from level 8 on they need the restore's token, which a backup of a lower level
+     * lacks.
      */
     private static final List<CorrectionAction> LAST = List.of(CorrectionAction.SET_FEATURE_LEVEL,
         CorrectionAction.SET_MAKER_PROTECTION, CorrectionAction.SET_DEAD_MANS_SWITCH,
@@ -59,7 +60,7 @@ final class CorrectionPlanner
     private final Set<Long> declinedIds = new HashSet<>();
     private final List<Correction> creations = new ArrayList<>();
     private final Map<Long, Correction> cancels = new TreeMap<>();
-    /** By what they set, in the order of their last change. */
+    /** The corrections that set a state, keyed by what they set, in the order of their last change. */
     private final Map<String, Correction> states = new LinkedHashMap<>();
 
     /**
@@ -98,7 +99,10 @@ final class CorrectionPlanner
         }
     }
 
-    /** Takes an event that an earlier record has, so that no older state is put in place of the one that it sets. */
+    /**
+     * Takes an event that an earlier record already lists, so that no correction overwrites its state with an older
+     * one.
+     */
     void onRecordedEvent(final EventView event)
     {
         statuses.onEvent(event, false);
@@ -136,11 +140,11 @@ final class CorrectionPlanner
             // onEvent plans these.
             case BALANCE_CHANGED, ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED,
                 INSTRUMENT_STATUS_CHANGED -> null;
-            // A touched order is cancelled.
+            // These need no state correction, because every order that a lost event touched is cancelled.
             case ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, ORDER_REPLACED, ORDER_MOVED,
                 ORDER_LIST_CREATED, ORDER_HOLD_RAISED, ORDER_PENDING, ORDER_RENAMED, ORDER_FOLLOWING, ORDER_OPTIONS_SET,
                 ORDER_PEGGED, SELF_TRADE_PREVENTED, CANCEL_REQUESTED -> null;
-            // These change nothing, or what a restore sets anew, or what a client opens again.
+            // These change nothing, or change only what a restore resets or a client reopens.
             case GENESIS_RECORDED, COMMAND_REJECTED, STATE_HASH_TAKEN, LISTEN_KEY_CHANGED, SKIPPABLE -> null;
         };
         keep(state, isNew);
@@ -150,7 +154,10 @@ final class CorrectionPlanner
         }
     }
 
-    /** A lost change of the bars is not repeated, because lifting them would also lift the bar of this restore. */
+    /**
+     * Plans the correction of a setting. A lost change of the bars is not repeated, because lifting them would also
+     * lift the bar that this restore has set.
+     */
     private Correction setting(final EventView event, final CommandAttributedDecoder it)
     {
         final int instrumentId = CommandAttributedDecoder.instrumentIdNullValue() == it.instrumentId() ?
@@ -159,7 +166,7 @@ final class CorrectionPlanner
         {
             if (SetDiskGuardDecoder.TEMPLATE_ID == it.refTemplateId())
             {
-                // The leader decides by the disks that the exchange has now.
+                // The disk guard is not restored, because the leader sets it from the current disks.
                 return null;
             }
             return correction(event, CorrectionAction.SET_MAKER_PROTECTION, it.accountId(), names.symbol(instrumentId),
@@ -186,7 +193,10 @@ final class CorrectionPlanner
             correction(event, CorrectionAction.SET_FEATURE_LEVEL, 0, "", "featureLevel", it.featureLevel());
     }
 
-    /** An event without these thresholds may be of any feature level, so it removes only those that were lost too. */
+    /**
+     * An event without deposit and transfer thresholds may predate them. So it clears the thresholds only if a lost
+     * event had set them.
+     */
     private Correction transferRule(final EventView event, final ApprovalRuleChangedDecoder it)
     {
         if (ApprovalRuleChangedDecoder.depositsAboveNullValue() != Math.max(it.depositsAbove(), it.transfersAbove()))
@@ -218,7 +228,8 @@ final class CorrectionPlanner
             states.remove(key);
             if (isNew)
             {
-                // Every change of a rule stays, because a key between two of them must wait for approval.
+                // Keep every change of an approval rule, because a key created between two changes must still wait for
+                // approval.
                 states.put(isRule ? key + "@" + state.eventSeq() : key, state);
             }
         }
@@ -304,7 +315,10 @@ final class CorrectionPlanner
             "withdrawalsAbove", it.withdrawalsAbove());
     }
 
-    /** An approval of the backup that has ended must not be granted or used again. A key's ends with the key. */
+    /**
+     * Declines an approval that the backup has and the lost history ended, so that it cannot be granted or used again.
+     * A key's approval needs no correction, because it ends with the key.
+     */
     private Correction approval(final EventView event, final ApprovalDecoder it)
     {
         final String asset = names.asset(it.assetId()).code();
@@ -356,7 +370,8 @@ final class CorrectionPlanner
         // their place among the keys, because they decide whether a key needs a second person.
         final Set<CorrectionAction> rights = Set.of(
             CorrectionAction.RESTORE_KEY, CorrectionAction.SET_APPROVAL_RULE, CorrectionAction.SET_TRANSFER_RULE);
-        // A key's correction ends its requests, after which their decline could no longer bar the transfer id.
+        // Declines come first. A key's correction ends that key's requests, and a later decline could no longer bar the
+        // transfer id.
         final Predicate<Correction> isDecline =
             (it) -> CorrectionAction.DECLINE_APPROVAL == it.action() && declinedIds.contains(it.number("approvalId"));
         final List<Correction> all = new ArrayList<>(states.values().stream().filter(isDecline).toList());

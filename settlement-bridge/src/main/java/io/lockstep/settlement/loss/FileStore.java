@@ -4,7 +4,9 @@ import io.lockstep.client.Checkpoint;
 
 import java.util.stream.Stream;
 
-/** Events in files that may be another exchange's. They count only if they share an event with this one. */
+/**
+ * Events in files that may belong to another exchange. They are used only if they share an event with this exchange.
+ */
 interface FileStore extends EventStore
 {
     /** The first event of each file, newest first and without its position. */

@@ -42,7 +42,10 @@ public final class ForkReader
             });
     }
 
-    /** A later record may fill the gap of an earlier one. The hash chain ends the events at any other. */
+    /**
+     * Reads the lost events in order. A later record may fill a gap in an earlier one. At any other gap the hash chain
+     * breaks, which ends the reading.
+     */
     private static void readLost(
         final List<LossRecord> records, final Checkpoint shared, final Consumer<SettlementEvent> handler)
     {

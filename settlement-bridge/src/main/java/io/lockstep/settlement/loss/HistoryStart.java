@@ -101,7 +101,7 @@ final class HistoryStart
         return timeNs;
     }
 
-    /** No earlier order has a higher id, and every later one has. */
+    /** The highest order id so far. Every later order has a higher id. */
     long highestOrderId()
     {
         return highestOrderId;

@@ -63,7 +63,7 @@ final class JournalStore implements EventStore, AutoCloseable
         }
         try (EventJournal.Reader reader = journal.reader())
         {
-            // A seek begins with the newest file, which may be the damaged one.
+            // Do not seek in a damaged journal: a seek starts at the newest file, which may be the damaged one.
             if (damage.isEmpty() && fromSeq > firstSeq && !reader.seek(fromSeq))
             {
                 throw new LossException(name() + " no longer has event " + fromSeq + "; stop the bridge and try again");

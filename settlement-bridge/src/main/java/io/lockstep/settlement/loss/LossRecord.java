@@ -109,7 +109,8 @@ final class LossRecord implements EventStore
 
     /**
      * Whether the record was made for this cluster, and not for an earlier restore that has been undone. A record that
-     * is older than the readable events counts as this cluster's, so that its corrections are not proposed again.
+     * is older than the readable events is assumed to belong to this cluster, so that its corrections are not proposed
+     * again.
      */
     boolean belongsTo(final RestoredHistory restored)
     {

@@ -50,7 +50,7 @@ final class LossRecorder
         this.sources = sources;
     }
 
-    /** Makes it a gap if no source reaches this event, which the old nodes are known to have had. */
+    /** Sets an event that the old nodes are known to have had. If no source reaches it, the record reports a gap. */
     LossRecorder expecting(final long lastSeq)
     {
         expectedSeq = lastSeq;
@@ -118,7 +118,10 @@ final class LossRecorder
         return made;
     }
 
-    /** The archive does not count, because it also keeps the histories that earlier restores have lost. */
+    /**
+     * Reports a gap if no source reaches the expected event. The event archive does not count, because it also keeps
+     * the histories that earlier restores have lost.
+     */
     private void requireExpected(final long statedSharedSeq, final List<FileStore> files)
     {
         final long reachedSeq =
@@ -215,7 +218,10 @@ final class LossRecorder
         return current().anyMatch((record) -> record.covers(last));
     }
 
-    /** A store that was unreadable before may end within a record, and yet have events that the record lacks. */
+    /**
+     * Whether the records list all lost events of this store. A store that was unreadable earlier may end within a
+     * record's range, and still have events that the record lacks.
+     */
     private boolean isRecorded(final EventStore store)
     {
         return current().filter((record) -> record.covers(store.last())).anyMatch((record) ->
@@ -282,7 +288,10 @@ final class LossRecorder
         return null == event || eventSeq == event.eventSeq() && !restored.contains(eventSeq, event.chainHash());
     }
 
-    /** A store that begins later in a lost history is taken to hold this one, unless an event contradicts that. */
+    /**
+     * Returns the stores that hold this lost history. A store that begins after the fork is assumed to hold it, unless
+     * one of its events contradicts that.
+     */
     private List<EventStore> storesOf(final Branch branch, final List<EventStore> stores)
     {
         final List<EventStore> own = new ArrayList<>(
@@ -309,7 +318,8 @@ final class LossRecorder
         final boolean hasLoss = !stores.isEmpty() || null != tables;
         if (hasLoss && restored.lastSeq() == branch.sharedSeq())
         {
-            // Without an event of its own the cluster may be starting, and a second restore would look the same.
+            // A cluster without an event after the fork may still be starting, and could not be told from a second
+            // restore.
             throw new LossException("the cluster has no event after " + branch.sharedSeq() +
                 "; close the exchange first: lockstep close");
         }

@@ -19,7 +19,7 @@ public final class LossRecords
         this.directory = directory;
     }
 
-    /** Whether a record lists what a store or a journal that ends at this position has beyond the restored history. */
+    /** Whether a record lists the lost events of a store or journal that ends at this position. */
     public boolean covers(final SinkPosition position)
     {
         return all().stream().anyMatch((record) -> record.covers(position));

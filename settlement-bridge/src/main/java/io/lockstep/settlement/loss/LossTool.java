@@ -144,7 +144,8 @@ public final class LossTool
         final List<Path> journals = journals(others, wanted);
         try (LossSources sources = new LossSources())
         {
-            // The sources are opened first: a running bridge adds to them what the cluster has by then.
+            // Open the sources before reading the cluster, so that any event which a running bridge has added to them
+            // is already in the cluster's history.
             journals.forEach(sources::openJournal);
             Stream.ofNullable(oldData).flatMap(List::stream).forEach(sources::addOldData);
             if (wanted.contains("kafka"))
@@ -236,7 +237,7 @@ public final class LossTool
             }
             else if (Files.exists(record.folder().resolve(LossRecord.OPEN)))
             {
-                // The mark pauses balance.operations, so the exchange must not open before it is gone.
+                // The marker file pauses balance.operations, so the exchange must not open until that file is gone.
                 out.println("The last command on " + record.folder() + " was interrupted; run lockstep loss apply.");
                 count++;
             }
@@ -393,7 +394,7 @@ public final class LossTool
         {
             try (JournalStore journal = new JournalStore(folder))
             {
-                // What follows a damaged event was not read.
+                // A damaged journal does not qualify, because the events after the damage were not read.
                 if (journal.damage().isEmpty() && records.covers(journal.last()))
                 {
                     EventJournal.release(folder);
@@ -410,7 +411,8 @@ public final class LossTool
         }
         Files.createDirectories(configuration.journalDir());
         final Set<TableGroup> omitted = configuration.cqlOmittedGroups();
-        // An undo of the wide layout's orders is not exact, and release 0.7.0 cannot write the store after one.
+        // Undo by default only if the store has just the compact layout. An undo of the wide layout's orders is not
+        // exact, and release 0.7.0 cannot write the store after an undo.
         final boolean hasOnlyPages = omitted.contains(TableGroup.ORDERS) && !omitted.contains(TableGroup.COMPACT);
         realign("kafka", configuration.isRealignedAtFork());
         realign("cql", configuration.isRealignedAtFork() || hasOnlyPages);

@@ -38,7 +38,8 @@ final class MarketStatusPlanner
     /** @param isNew false if an earlier record has the event. */
     void onEvent(final EventView event, final boolean isNew)
     {
-        // A halt would undo the later corrections of an earlier record, so they are repeated after it.
+        // A repeated halt would undo the statuses that an earlier record has corrected, so those are set again after
+        // it.
         final boolean isNeeded = isNew || !halted.isEmpty();
         if (InstrumentStatusChangedDecoder.TEMPLATE_ID == event.templateId())
         {

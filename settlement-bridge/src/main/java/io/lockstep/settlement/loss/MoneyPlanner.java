@@ -15,11 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Plans the corrections of balances. Deposits, withdrawals, transfers and adjustments are repeated in their order,
- * with their ids. Trades cannot be repeated, so their sum for each balance becomes an adjustment at the end.
+ * Plans the corrections of balances. Deposits, withdrawals, transfers and adjustments are repeated in their order, with
+ * their ids. Trades cannot be repeated, so their sum for each balance becomes an adjustment at the end.
  * <p>
- * A movement that spent what trades had brought needs that sum earlier. Debits always precede the credits that they
- * pay for, so an asset's total never exceeds the lost history's, and cannot overflow. Single-threaded.
+ * If a movement spent the proceeds of trades, that adjustment is made before the movement. Debits always precede the
+ * credits that they pay for, so an asset's total never exceeds the lost history's, and cannot overflow.
+ * Single-threaded.
  */
 final class MoneyPlanner
 {
@@ -27,7 +28,7 @@ final class MoneyPlanner
     {
     }
 
-    /** What trades and fees have done to one balance, as far as no correction has it yet. */
+    /** The net effect of trades and fees on one balance that no correction covers yet. */
     private static final class TradeSum
     {
         private final long accountId;
@@ -106,7 +107,7 @@ final class MoneyPlanner
                 add(eventSeq, CorrectionAction.ADJUST, change, change.availableDelta(), " note=" + change.note());
             case TRANSFER_IN ->
             {
-                // The payer's correction moves the money.
+                // The correction for the payer's side of a transfer also credits the payee.
             }
             default -> throw new LossException("event " + eventSeq + " moves money for an unknown reason");
         }

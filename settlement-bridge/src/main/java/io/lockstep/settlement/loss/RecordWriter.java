@@ -61,7 +61,8 @@ final class RecordWriter implements AutoCloseable
         this.restored = restored;
         this.sharedSeq = sharedSeq;
         this.recordedEarlier = recordedEarlier;
-        // Later ones must be created again, unless the corrections of an earlier record have done that.
+        // Assets and markets created after the fork count as unknown, so that they are created again, unless an earlier
+        // record's corrections have already created them.
         names = restored.namesUpTo(recordedEarlier.isEmpty() ? sharedSeq : restored.lastSeq());
         final long highestSharedOrderId = restored.highestOrderId(sharedSeq);
         files = new RecordFiles(records.directory());
@@ -95,7 +96,7 @@ final class RecordWriter implements AutoCloseable
     private boolean add(final byte[] event)
     {
         view.wrap(new UnsafeBuffer(event), 0).requireKnownOrSkippable();
-        // A creation is repeated when both a row and an event tell of it.
+        // A creation arrives twice if both a table row and an event describe it.
         final boolean isRepeated = names.isRepeated(view) || AccountCreatedDecoder.TEMPLATE_ID == view.templateId() &&
             !createdAccountIds.add(view.account().accountId());
         names.learn(view);
@@ -143,7 +144,10 @@ final class RecordWriter implements AutoCloseable
         sourceEnds.add(LossRecord.end(end));
     }
 
-    /** A Kafka record without a timestamp has no age, so only the stored reject keeps its copy from being paid. */
+    /**
+     * Plans to repeat a withdrawal's reject. A Kafka record without a timestamp never becomes stale, so only the stored
+     * reject keeps a duplicate of it from being paid.
+     */
     void onRejectedWithdrawal(
         final long eventSeq, final long accountId, final String transferId, final long assetId, final long units)
     {

@@ -35,20 +35,23 @@ import java.util.TreeMap;
  * What the tools must know of the restored cluster's events. It keeps a few numbers of each event in a temporary file,
  * because any event may turn out to be the last one that the lost history shares.
  * <p>
- * It begins at a snapshot. A question about an earlier event has it read the older part too, from an older snapshot or
- * from the first event, so the answers do not depend on where it began. Single-threaded.
+ * Reading begins at a snapshot. A query about an earlier event makes it read the older part too, from an older snapshot
+ * or from the first event, so the answers do not depend on where reading began. Single-threaded.
  */
 final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
 {
     /** Where the restored history is read from. */
     interface Source
     {
-        /** The whole snapshots, in any order. */
+        /** The complete snapshots, in any order. */
         List<HistoryStart> snapshots();
 
         void readAfter(Checkpoint last, EventReplayer.Reader reader) throws Exception;
 
-        /** Whether the next event proves that this one is part of the history. False also if that is unreadable. */
+        /**
+         * Whether the next event's hash confirms that this checkpoint is part of the history. Also false if the next
+         * event is unreadable.
+         */
         boolean continues(Checkpoint last);
     }
 
@@ -81,7 +84,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     private final Set<String> appliedReasons = new HashSet<>();
     private final NavigableMap<Long, Long> idFloorsBySeq = new TreeMap<>();
     private final Map<Checkpoint, Verdict> verdicts = new HashMap<>();
-    /** The part up to the start, once it was needed. */
+    /** The history before this part's start; null until a query has needed it. */
     private RestoredHistory older;
     private LossException olderFailure;
     private String attributedReason;
@@ -283,7 +286,8 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
     /** What operators have frozen and halted since the restore of a record. */
     RestrictionTracker restrictionsSince(final LossRecord record)
     {
-        // No operator reaches the cluster before the snapshot of the preparation, which is the first after the fork.
+        // Read from the first snapshot after the fork. The restore's preparation takes it, and no operator can reach
+        // the cluster earlier.
         extendTo(source.snapshots().stream().mapToLong((snapshot) -> snapshot.last().eventSeq())
             .filter((eventSeq) -> eventSeq > record.sharedSeq()).reduce(record.restoredSeq(), Math::min));
         final NavigableMap<Long, RestrictionTracker.Command> commands = new TreeMap<>();
@@ -377,7 +381,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
         {
             try
             {
-                // One event costs less than all from the first.
+                // Try to verify the checkpoint with its next event, which is cheaper than replaying from event 1.
                 final boolean isProven = event.position() > 0 && event.eventSeq() < startSeq() &&
                     startUpTo(source, event.eventSeq()).last().isStart() && source.continues(event);
                 return isProven || contains(event.eventSeq(), event.chainHash()) ? Verdict.SHARED : Verdict.FORKED;
@@ -423,7 +427,7 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
         return read(eventSeq, HIGHEST_ORDER_ID);
     }
 
-    /** No trade up to an event has a higher id, and every later one has. */
+    /** The highest trade id up to an event. Every later trade has a higher id. */
     long highestTradeId(final long eventSeq)
     {
         return 0 == eventSeq ? 0 : read(eventSeq, HIGHEST_TRADE_ID);

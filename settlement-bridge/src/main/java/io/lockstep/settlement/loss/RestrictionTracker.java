@@ -84,7 +84,7 @@ final class RestrictionTracker
                 }
                 else
                 {
-                    // The freeze of an account that the backup has as frozen emits no other event.
+                    // Presume a freeze: freezing an account that the backup already has as frozen emits no other event.
                     final long accountId = event.attribution().accountId();
                     if (null == accounts.putIfAbsent(accountId, AccountStatus.CANCEL_ONLY))
                     {
@@ -122,7 +122,8 @@ final class RestrictionTracker
         final List<ToLongFunction<ExchangeCommands>> repairs = new ArrayList<>();
         correctedAccounts.forEach((id, status) ->
         {
-            // The correction left such a status alone, so the presumed freeze was none.
+            // A freeze that was already presumed when the corrections ran needs no repair. They left the status alone,
+            // so there was no such freeze.
             if (relaxes(id, status) && !(presumedIds.contains(id) && known.presumedIds.contains(id)))
             {
                 repairs.add((to) -> to.updateAccount(

@@ -81,7 +81,7 @@ final class RowEventEncoder
         emit(eventSeq, row.number("created_at"));
     }
 
-    /** The row does not tell whether its status or its fees changed, so both are repeated. */
+    /** The row does not show whether the instrument's status or its fees changed, so an event is emitted for both. */
     void instrumentChanged(final Fields row)
     {
         final InstrumentStatus status = InstrumentStatus.valueOf(row.text("status"));

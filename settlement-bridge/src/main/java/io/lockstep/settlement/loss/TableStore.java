@@ -60,7 +60,8 @@ final class TableStore
         });
         tables.scan("history_progress", (row) ->
         {
-            // The phase of a former shard is never updated, so the coverage decides.
+            // The phase row of a shard that no longer exists is never updated, so the coverage decides whether a group
+            // is incomplete.
             filling.stream().filter((group) ->
                 CoverageTracker.idsOf(group).contains(row.text("id")) && row.number("event_seq") < completeSeq)
                 .forEach(incomplete::add);
@@ -172,7 +173,7 @@ final class TableStore
 
     private void rebuildChanges(final EventRange range, final LongPredicate hasAccount, final RowEventEncoder encoder)
     {
-        // A row tells its last change only. Its creation is placed first, because other events refer to it.
+        // A row shows only its last change. Its creation event is placed first, because other events refer to it.
         scanSince("assets", range, (row) -> encoder.assetCreated(range.firstSeq(), row));
         scanSince("instruments", range, (row) -> encoder.instrumentCreated(range.firstSeq(), row));
         scanSince("accounts", range, (row) ->

@@ -80,7 +80,10 @@ final class CashierClient extends NoOpListener implements AutoCloseable
             .listener(this));
     }
 
-    /** Waits until the guard has accepted the leader, so that a bridge which cannot work takes no partitions. */
+    /**
+     * Waits until the guard has accepted the leader, so that a bridge which cannot work is assigned no Kafka
+     * partitions.
+     */
     void awaitLeader()
     {
         final long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
@@ -118,7 +121,7 @@ final class CashierClient extends NoOpListener implements AutoCloseable
         requireNoRefusal();
         if (client.isConnected())
         {
-            // The caller polls too rarely for the steps of a check.
+            // Finish any leader check now, because the caller polls too rarely to drive its steps.
             awaitLeader();
         }
     }

@@ -28,8 +28,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the consumer of balance.operations from passing over a record. Kafka's client knows a topic by its name, so it
- * would keep its offsets in a recreated one. It also moves past deleted records in silence. Single-threaded.
+ * Keeps the consumer of balance.operations from skipping a record. Kafka's client identifies a topic by name, so it
+ * would keep its offsets in a recreated topic. It also skips deleted records silently. Single-threaded.
  */
 final class OffsetGuard
 {
@@ -98,7 +98,10 @@ final class OffsetGuard
         }
     }
 
-    /** The client would find further partitions only after minutes. A new one finds them at once. */
+    /**
+     * Throws if the topics were recreated or have more partitions, so that the consumer is replaced. A running Kafka
+     * client would find new partitions only after minutes.
+     */
     private void requireSameLayout()
     {
         if (!layout.equals(readLayout()))
@@ -185,7 +188,7 @@ final class OffsetGuard
             final List<ConsumerRecord<byte[], byte[]>> its = records.records(partition);
             final long next = nextOffsets.get(partition);
             final long reached = its.isEmpty() ? position(partition, next) : its.get(0).offset();
-            // Transactions leave gaps too.
+            // A gap in the offsets need not be a deletion, because transactions leave gaps too.
             final long begin = reached > next ? readBegins(List.of(partition)).get(partition).offset() : 0;
             if (begin > next)
             {
@@ -193,7 +196,8 @@ final class OffsetGuard
             }
             if (reached > next && its.isEmpty() && !answers.isUnfinished(partition))
             {
-                // Otherwise the gap would look like lost requests once it has expired.
+                // Commit past the gap in the offsets. Otherwise it would look like lost requests once retention has
+                // deleted it.
                 passed.put(partition, new OffsetAndMetadata(reached));
             }
             nextOffsets.put(partition, its.isEmpty() ? reached : records.nextOffsets().get(partition).offset());
@@ -219,7 +223,10 @@ final class OffsetGuard
             " before they were read, and they get no answer (kafka.retention.balances.ms)";
     }
 
-    /** Later requests are still answered. The Kafka sink halts in their place, because an operator can resume it. */
+    /**
+     * Raises an alarm and halts the Kafka sink, which an operator can resume. This consumer keeps answering later
+     * requests.
+     */
     private void halt(final String topic, final String loss)
     {
         LOG.error("ALARM {}", loss);

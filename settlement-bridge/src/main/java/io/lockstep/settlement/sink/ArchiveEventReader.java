@@ -59,7 +59,8 @@ final class ArchiveEventReader implements AutoCloseable
     }
 
     /**
-     * For a caller that gives up waiting. While one node is down the tail never halts, even if the others refuse.
+     * For a caller that stops waiting. While one node is down the tail never halts by itself, even if the others reject
+     * the replay.
      *
      * @throws TailHaltedException if a node has refused to supply the next event.
      */

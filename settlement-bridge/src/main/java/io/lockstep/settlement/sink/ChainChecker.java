@@ -42,8 +42,8 @@ final class ChainChecker implements AutoCloseable
 
     /**
      * Returns whether the journal is known to hold the cluster's history. An idle cluster appends nothing that would
-     * confirm it, so this polls the nodes for two events. Event 1 has the chain id. The journal's last event tells a
-     * history that a restore has lost, which the tail then sets aside.
+     * confirm it, so this polls the nodes for two events. Event 1 supplies the chain id. Comparing the journal's last
+     * event detects a history that a restore has lost, which the tail then sets aside.
      *
      * @throws JournalDamagedException if the journal holds another chain.
      */

@@ -17,7 +17,10 @@ import java.util.function.Consumer;
  */
 public record EventFeed(EventJournal journal, EventSource recording, Consumer<String> journalDamaged)
 {
-    /** A purge deletes files before it moves the journal's start, so a failed read proves nothing at once. */
+    /**
+     * How long reads must fail before the journal counts as damaged. A purge deletes files before it moves the
+     * journal's start, so one failed read proves nothing.
+     */
     private static final long DAMAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     public Cursor after(final SinkPosition position)
@@ -31,7 +34,7 @@ public record EventFeed(EventJournal journal, EventSource recording, Consumer<St
         return new Cursor(position, false);
     }
 
-    /** Returns whether the journal has this very event. Its hash covers all earlier ones. */
+    /** Returns whether the journal has this event with the same chain hash, and therefore the same earlier history. */
     public boolean holds(final SinkPosition position)
     {
         if (position.eventSeq() < Math.max(1, journal.firstEventSeq()) || position.eventSeq() > journal.lastEventSeq())

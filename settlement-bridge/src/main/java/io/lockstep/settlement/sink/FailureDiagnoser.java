@@ -22,10 +22,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** Tells a store's refusal, which only an administrator can end, from an outage, and names the cure. Stateless. */
+/**
+ * Distinguishes a rejection by a store, which only an administrator can fix, from an outage, and names the remedy.
+ * Stateless.
+ */
 public final class FailureDiagnoser
 {
-    /** Cassandra also refuses a user while the replicas of its roles and permissions are away. */
+    /** Cassandra also rejects a user while the replicas that store roles and permissions are unavailable. */
     private static final Pattern AUTH_OUTAGE =
         Pattern.compile("Unable to perform|Cannot achieve consistency|timed out", Pattern.CASE_INSENSITIVE);
     /** A handshake also fails when the server stops in the middle of it. */
@@ -78,7 +81,8 @@ public final class FailureDiagnoser
         }
         if (failure instanceof SSLException && TLS_REFUSAL.matcher(message).find())
         {
-            // Kafka's client wraps its own in an SslAuthenticationException.
+            // This must be the CQL driver, because Kafka's client wraps its TLS errors in an
+            // SslAuthenticationException.
             return message + "; correct the cql.tls keys, or the servers' certificates";
         }
         for (final Cure cure : CURES)

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Keeps a rebuild from wiping a store that cannot be refilled, or events that the cluster has lost and no record lists.
- * Used by one sink's thread.
+ * Keeps a rebuild from wiping a store that cannot be refilled, or that holds events which the cluster has lost and no
+ * loss record lists. Used by one sink's thread.
  */
 final class RebuildGuard
 {
@@ -22,7 +22,10 @@ final class RebuildGuard
     static final String REMEDY = "after a restore, run lockstep loss record and then lockstep loss realign";
 
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** A replay has no end mark. It has ended after this silence, if the journal ends at the same event. */
+    /**
+     * A replay has no end marker. It counts as ended after this long without an event, if the journal ends at the same
+     * event.
+     */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 

@@ -3,8 +3,8 @@ package io.lockstep.settlement.sink;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a store's refusal is lasting. A few are normal while a server starts, or while a new password or
- * permission passes its caches. Single-threaded.
+ * Decides when a store's rejections are permanent. A few are normal while a server starts, or until its caches have a
+ * new password or permission. Single-threaded.
  */
 public final class RefusalTracker
 {

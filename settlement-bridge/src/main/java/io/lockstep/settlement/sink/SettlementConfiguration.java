@@ -262,7 +262,10 @@ public final class SettlementConfiguration
         }
     }
 
-    /** A value in the wrong unit would delete events before any consumer has read them. */
+    /**
+     * Rejects a small retention, because a value in the wrong unit would delete events before any consumer has read
+     * them.
+     */
     private void requireUnlimitedOrAtLeast(final Setting<Long> setting, final long minimum)
     {
         final long value = values.get(setting);

@@ -3,7 +3,7 @@ package io.lockstep.settlement.sink;
 /** A failure that a retry cannot fix. The sink halts until an operator intervenes; the other sinks keep running. */
 public final class SinkHaltedException extends RuntimeException
 {
-    /** The cure for a store that holds another exchange's events. */
+    /** The remedy for a store that holds another exchange's events. */
     public static final String FOREIGN_CURE = "it belongs to another exchange: set another cql.keyspace or " +
         "kafka.prefix, or delete that exchange's tables or topics and resume";
 

@@ -63,7 +63,10 @@ public final class SinkRunner extends StoppableLoop
     private Stage stage = Stage.CLOSED;
     /** The last event passed to the sink. The last durable event is in {@link #status}. */
     private SinkPosition position;
-    /** The store's last event while it lies beyond {@link #position} and is not yet known to be the cluster's too. */
+    /**
+     * The store's last event, while it lies beyond {@link #position} and has not been verified against the cluster's
+     * history.
+     */
     private SinkPosition unproven;
     private Predicate<SinkPosition> isRecorded = (any) -> false;
     private Supplier<Fork> forks = () -> null;
@@ -232,7 +235,8 @@ public final class SinkRunner extends StoppableLoop
         commandsReadNs = System.nanoTime();
         if (null != commands.read(SinkCommands.Command.RESUME))
         {
-            // The end of a pause says nothing about a loss that the operator has not been told of.
+            // Clear the sink's halt causes only if it is halted. Resuming from a pause must not clear a loss that the
+            // operator has not seen.
             if (Stage.HALTED == stage)
             {
                 sink.resume();
@@ -513,7 +517,10 @@ public final class SinkRunner extends StoppableLoop
         return Stage.WAITING;
     }
 
-    /** An empty store has no chain id of its own that would keep out the events of another chain's journal. */
+    /**
+     * Waits for the nodes to confirm the journal. An empty store has no chain id with which to reject the journal of
+     * another chain.
+     */
     private Stage confirmJournal() throws Exception
     {
         if (chains.pollConfirmation())
@@ -538,7 +545,7 @@ public final class SinkRunner extends StoppableLoop
     {
         if (unproven.eventSeq() < journal.firstEventSeq())
         {
-            // The nodes have a later event, and deliver it only if it follows from the store's.
+            // Ask the nodes for the next event. They deliver it only if its hash follows from the store's last event.
             recorded = null == recorded ? new ArchiveEventReader(recording, unproven) : recorded;
             unproven = null == recorded.next() ? unproven : null;
         }

@@ -19,6 +19,6 @@ enum Stage
     PAUSED,
     /** Halted until an operator intervenes. */
     HALTED,
-    /** Halted, because the store keeps refusing the bridge. The runner tries again now and then. */
+    /** Halted, because the store keeps rejecting the bridge. The runner retries periodically. */
     REFUSED
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One exchange's share of a server that others use too. What it creates is entered in a set of lines, each with the
+ * One exchange's resources on a shared server. Everything that it creates is recorded in a set of lines, each with the
  * server's address, and it removes only what that set lists.
  */
 public interface StoreClaim extends AutoCloseable

@@ -103,7 +103,10 @@ final class StoreRebuilder
         }
     }
 
-    /** Drops the command. Left pending, it would wipe the store unasked once the cause is gone. */
+    /**
+     * Drops the command. If it stayed pending, it would wipe the store unexpectedly once the cause of the reject is
+     * gone.
+     */
     private SinkHaltedException reject(final String reason)
     {
         commands.done(SinkCommands.Command.REBUILD);
@@ -137,7 +140,10 @@ final class StoreRebuilder
         LOG.warn("sink {} has undone the events after {}", sink.name(), fork.sharedSeq());
     }
 
-    /** Without a position the tail would fill the journal from event 1, and new events would wait for that. */
+    /**
+     * Restarts the journal at a position. Otherwise the tail would fill it from event 1, and new events would have to
+     * wait.
+     */
     private void beginJournalAt(final SinkPosition start, final String activity) throws InterruptedException
     {
         status.position(start);

@@ -71,7 +71,7 @@ public final class ClusterEventSource implements EventSource
         return WakeupGroup.of(aeronDir).newAgent((streamId) -> EventStream.STREAM_ID == streamId);
     }
 
-    /** The first event of an archive file is such a checkpoint, unless the file is of a lost history. */
+    /** Uses the first event of an archive file as the checkpoint, skipping files of a lost history. */
     @Override
     public Checkpoint checkpointUpTo(final long eventSeq)
     {

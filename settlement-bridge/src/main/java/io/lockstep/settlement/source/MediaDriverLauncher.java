@@ -38,7 +38,7 @@ public final class MediaDriverLauncher
     /** The {@link #id} of a driver that was killed before it wrote its start time and pid. */
     private static final String NOT_BEGUN = "0 0";
 
-    /** Pauses after a single datagram too, because the sinks would hold its events for their next batch anyway. */
+    /** Pauses even after a single datagram, because the sinks would hold its events for their next batch anyway. */
     private record FixedPacer(long intervalNs) implements ReceivePacer
     {
         @Override

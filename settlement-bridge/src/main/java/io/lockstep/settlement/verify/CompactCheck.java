@@ -114,7 +114,10 @@ final class CompactCheck
         return LongStream.of(key.values()).boxed().toArray();
     }
 
-    /** A copy of client ids holds those whose rows had not expired when it was made. */
+    /**
+     * Whether the row is a copy of client ids under a retention. Its content depends on which rows had expired when it
+     * was made.
+     */
     static boolean isUnpredictable(final CompactKey key, final RowPresencePolicy scope)
     {
         return CompactTable.CLIENT_IDS == key.table() && 0 != key.values()[0] && scope.expires(Table.CLIENT_IDS);

@@ -42,7 +42,7 @@ final class ControlTablesCheck
     private long newestSeq;
     private long pagesSeq;
     private long mainSeq;
-    /** The row of the schema's version, if that needs the row of a fork. */
+    /** The schema version's row, if that version implies an undo and so requires a fork row too; otherwise null. */
     private ControlRow undone;
 
     ControlTablesCheck(final StreamCheck stream, final EventModel model, final RowPresencePolicy scope)

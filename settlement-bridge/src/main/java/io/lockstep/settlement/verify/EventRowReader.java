@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
  */
 public final class EventRowReader
 {
-    /** Trade ids are consecutive, except for a skipped event. So many absent ones in a row mark the end. */
+    /** Trade ids are consecutive, except for a skipped event. This many missing ids in a row therefore mark the end. */
     private static final int TRADES_PER_READ = 500;
     private static final long WHOLE_EXCHANGE = 0;
 
@@ -72,7 +72,8 @@ public final class EventRowReader
         final Consumer<Fields> ofRange = ofRange("output_sequence", firstSeq, lastSeq, target);
         if (trades(startId, startId).isEmpty())
         {
-            // That trade and all before it have expired, or there was none. So the table has few other rows.
+            // The start trade and all before it have expired, or there was none. A full scan thus reads few rows from
+            // before the range.
             scan(Table.SETTLED_TRADES.cqlName(), ofRange);
             return;
         }
@@ -109,7 +110,7 @@ public final class EventRowReader
     /** Passes on the rows of order_history, each account's latest first. */
     public void readOrderHistory(final long firstSeq, final long lastSeq, final Consumer<Fields> target)
     {
-        // An open order holds funds, and the end of an order changes a balance.
+        // Find the accounts from their balances: an open order holds funds, and closing an order changes a balance.
         final SortedSet<Long> accountIds = new TreeSet<>();
         scan(Table.BALANCES.cqlName(), (row) ->
         {

@@ -150,7 +150,7 @@ final class EventTopicCheck
         final Header base = stored.headers().lastHeader(RecordHeaders.STARTS_AFTER);
         if (null != base && isCompacted)
         {
-            // The other topics may have been rebuilt since, so nothing tells what this must be.
+            // Accept any value: the other topics may have been rebuilt since this record was written.
             headers.put(RecordHeaders.STARTS_AFTER, TopicRecord.text(base.value()));
         }
         if (0 != baseSeq)

@@ -22,7 +22,9 @@ public final class KafkaCheck
 
     /** Allows for skew between the cluster's clock and the bridge's. */
     private static final long SKEW_MS = TimeUnit.MINUTES.toMillis(10);
-    /** Answers are not strictly in the order of their events, so a range reads this many of later events. */
+    /**
+     * Answers are not strictly in the order of their events, so a range reads on for this many answers of later events.
+     */
     private static final int ANSWER_LOOKAHEAD = 1_000;
     private static final String UNPAIRED_ANSWERS = "unpaired answers";
     private static final String UNREAD_ANSWERS = "unread answers";

@@ -28,7 +28,7 @@ final class KeySlicePlanner
         }
         else
         {
-            // A range of lanes would return each lane's whole history.
+            // Include the lane in the prefix, because a range over lanes would return each lane's whole history.
             prefixLength = partitionColumns + (Table.ACCOUNT_PAGES == table || Table.PAGE_BUCKETS == table ? 1 : 0);
         }
     }

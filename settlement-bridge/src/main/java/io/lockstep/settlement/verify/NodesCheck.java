@@ -49,7 +49,9 @@ final class NodesCheck
     /** The checkpoint at which the check has begun, or null. */
     private CheckpointFolder.Found resumed;
     private long firstWantedSeq;
-    /** A range ends with the command of this event, so that the stores are not read for the events before. */
+    /**
+     * One range ends with the command of this event, so that the stores need not be read for the events up to there.
+     */
     private long cutSeq;
     private long bytesRead;
     private long eventsRead;
@@ -259,7 +261,7 @@ final class NodesCheck
             (id) -> streams.put(id, new StreamCheck("node " + id, mark.chainId(), mark.last())));
     }
 
-    /** Moves the nodes that lack the events after a position to the end. */
+    /** Returns the ids, with the nodes that lack the events after this position sorted last. */
     private List<Integer> holdersFirst(final List<Integer> ids, final long from)
     {
         return ids.stream().sorted(Comparator.comparing((id) -> starts.get(id) > from)).toList();
@@ -269,7 +271,7 @@ final class NodesCheck
     {
         return UncheckedIo.get(() ->
         {
-            // Only a later event can prove a checkpoint.
+            // A checkpoint is verified with the event after it, so it must lie before the end.
             return checkpoints.newest(
                 (mark) -> mark.last().position() < end && mark.last().eventSeq() < firstWantedSeq,
                 (mark) -> mismatch(nodes.get(holdersFirst(ids, mark.last().position()).get(0)), mark));

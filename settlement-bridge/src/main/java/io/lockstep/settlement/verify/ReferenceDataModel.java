@@ -104,7 +104,7 @@ final class ReferenceDataModel
         final long exact = rules.exactLastPrice();
         if (InstrumentUpdatedDecoder.exactLastPriceNullValue() == exact)
         {
-            // Feature level 7 goes on from the rounded price.
+            // At feature level 7 the core continues with the rounded price.
             state.lastPrice = rounded;
         }
         else
@@ -126,7 +126,7 @@ final class ReferenceDataModel
         final InstrumentState state = instruments.get(instrumentId);
         final InstrumentStatus before = null == state ? null : state.status;
         final InstrumentStatus after = change.instrumentStatus();
-        // HALT after HALT keeps the instrument out of a resume.
+        // A change from HALT to HALT is valid: it excludes the instrument from the next ResumeTrading.
         changes.require(null != before && before == change.oldStatus() &&
             (before != after || InstrumentStatus.HALT == after), () -> "instrument " + instrumentId + " went from " +
             change.oldStatus() + " to " + after + ", it was " + before);

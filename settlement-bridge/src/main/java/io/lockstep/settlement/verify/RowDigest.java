@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Summarises the closed rows of one table in constant space, so that a scan recognises surplus rows without their
- * events. A row counts towards the span of the event that it names. Each span has a count and a sum of key hashes.
- * Spans double in length as the history grows. Single-threaded.
+ * Summarises the closed rows of one table in constant space, so that a scan can detect surplus rows without their
+ * events. The eventSeqs are divided into spans, and a row belongs to the span of its eventSeq. Each span has a row
+ * count and a sum of key hashes. Spans double in length as the history grows. Single-threaded.
  */
 final class RowDigest
 {
-    /** The rows of filled_buckets name no event, and count towards this one. */
+    /** The rows of filled_buckets have no eventSeq, so they are counted under this one. */
     static final long NO_SEQ = 1;
     static final String UNDECIDED = "only counted";
 

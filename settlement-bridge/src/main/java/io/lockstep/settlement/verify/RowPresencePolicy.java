@@ -112,13 +112,19 @@ final class RowPresencePolicy
         forkSeqs.add(sharedSeq);
     }
 
-    /** An undo restores these rows' values, but gives them the number and time of its fork. */
+    /**
+     * Whether an undo has restored the row. The undo restores its values, but gives it the eventSeq and time of the
+     * fork.
+     */
     boolean isRestored(final ExpectedRow row, final long storedSeq)
     {
         return RESTORED_AT_FORK.contains(row.table()) && forkSeqs.contains(storedSeq) && row.lastSeq() < storedSeq;
     }
 
-    /** An undo may restore a client order id from any earlier range, so the row's number does not tell its span. */
+    /**
+     * Whether an undo has restored this client order id. It may come from any earlier range, so the row's eventSeq does
+     * not identify its span in the digest.
+     */
     boolean isRestoredClientId(final Table table, final long storedSeq)
     {
         return Table.ORDERS_BY_CLIENT_ID == table && forkSeqs.contains(storedSeq);
@@ -170,13 +176,13 @@ final class RowPresencePolicy
         {
             return isOmitted(TableGroup.ORDERS) ? Long.MAX_VALUE : coverage(CqlSink.MAIN).sinceSeq;
         }
-        // The money tables are older than the audit tables, and are written with them.
+        // The money tables are written with the audit tables but predate them, so their coverage may start earlier.
         return AUDIT_TABLES.contains(table) ? auditSeq : Math.min(auditSeq, coverage(CqlSink.MAIN).sinceSeq);
     }
 
     boolean isRequired(final ExpectedRow row)
     {
-        // An undo deletes the client id of a lost order, which an earlier one may have had too.
+        // An undo deletes the client order id row of a lost order, even if an earlier order had the same id.
         final boolean mayBeUndone =
             Table.ORDERS_BY_CLIENT_ID == row.table() && forkSeqs.stream().anyMatch((seq) -> row.lastSeq() <= seq);
         return isCovered(row) && isComparable(row) && !mayHaveExpired(row.table(), row.lastMs()) && !mayBeUndone;

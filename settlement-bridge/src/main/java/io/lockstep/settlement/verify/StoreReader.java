@@ -59,7 +59,7 @@ public final class StoreReader implements StoreCheck.RowSource, AutoCloseable
     public StoreReader(final SettlementConfiguration configuration, final CqlSession session)
     {
         keyspace = configuration.cqlKeyspace();
-        // The position that verify awaits trails by the time for which the bridge holds rows back.
+        // Wait longer by the time for which the bridge holds rows back, because its position trails by that much.
         retrier = new ReadRetrier(configuration.verifyWaitMs() +
             Math.max(configuration.cqlBalancesIntervalMs(), configuration.cqlStatisticsIntervalMs()));
         this.session = session;

@@ -42,7 +42,7 @@ final class SurplusPass
         final ControlTablesCheck control = new ControlTablesCheck(new StreamCheck("none"), model, scope);
         ControlTablesCheck.TABLES.forEach((table) -> source.scan(table, (row) -> control.onRow(table, row)));
         rowsLeft = maxRows;
-        // A fill or a rebuild has yet to write rows that the pass would take for missing.
+        // During a fill or a rebuild, the pass would report rows as missing that are simply not written yet.
         final boolean isFilling = scope.isFilling() || control.mainSeq() < model.events();
         while (!isComplete() && rowsLeft > 0 && !isFilling)
         {

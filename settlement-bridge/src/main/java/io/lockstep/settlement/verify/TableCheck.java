@@ -19,7 +19,7 @@ final class TableCheck
     private static final String NEWER = "changed since";
     private static final String UNDEFINED = "incomplete by retention or upgrade";
     private static final String RESTORED = "restored by an undo";
-    /** This many missing and surplus rows are paired to find the key column that differs. */
+    /** At most this many missing and surplus rows are paired up, to find the key column that differs. */
     private static final int MAX_PAIRED = 100;
     static final Set<Table> MUTABLE = Set.of(Table.INSTRUMENTS, Table.ACCOUNTS, Table.FEES, Table.BALANCES,
         Table.ORDERS, Table.ORDERS_BY_CLIENT_ID, Table.TRAILING_STOPS, Table.CANDLES, Table.TRADE_DAYS,
@@ -88,7 +88,10 @@ final class TableCheck
         return exists;
     }
 
-    /** An open row that the range has not changed waits for the last range. */
+    /**
+     * Passes on the expected rows that were not found. An open row that this range has not changed is checked only in
+     * the last range.
+     */
     private void forEachUnseen(final Consumer<ExpectedRow> action)
     {
         model.tables().forEachExcept(table, seen, (expected) ->
@@ -164,8 +167,9 @@ final class TableCheck
     }
 
     /**
-     * An undo gives a client order id to the last order that closed with it, although a renamed one had it later. That
-     * order may have closed before this range, and is then unknown.
+     * Whether an undo may explain a different order id. An undo gives a client order id to the last order that closed
+     * with it, even if another order had it later and was then renamed. The closed order may precede this range, and is
+     * then unknown.
      */
     private boolean mayNameEarlierOrder(final Fields row, final ExpectedRow expected)
     {

@@ -27,7 +27,7 @@ public final class Verify
     private static final long NODE_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A range ends with a command, so the one before --from-event must begin to end somewhat earlier. */
+    /** A range can end only at a command boundary, so the range before --from-event is cut this many events early. */
     private static final long COMMAND_MARGIN_EVENTS = 1_000;
     private static final int SURPLUS_PACE = 4;
 
@@ -190,7 +190,7 @@ public final class Verify
             result.addUnreadable(
                 "stores", "--from-event: the nodes have recorded events up to " + nodes.truth().size() + " only");
         }
-        // For a range of the past, this would read every later event.
+        // Skip this check for a range in the past, where it would read every later event.
         if (1 == commandLine.firstSeq() || !nodes.isCut())
         {
             requireStoredEventsRecorded();
@@ -202,7 +202,10 @@ public final class Verify
         }
     }
 
-    /** A run from event 1 reads as much as one scan does, so its last range scans for the surplus rows of all. */
+    /**
+     * Chooses how much of the stores to read. A run from event 1 already reads as much as a full scan, so its last
+     * range scans for the surplus rows of all ranges.
+     */
     private RangeMode mode(final boolean hasMore)
     {
         if (commandLine.scansEachRange)
@@ -239,7 +242,7 @@ public final class Verify
     /** Each range replaces the checkpoint of the one before, so that an interrupted run resumes. */
     private void saveCheckpoint() throws IOException
     {
-        // A later run skips these events, so each of them must have been compared.
+        // Save only if every event was compared and matched, because a later run skips these events.
         final Path saved =
             result.isOk() && firstSeq == nodes.firstSeq() && leftOut.isEmpty() ? nodes.saveCheckpoint() : null;
         if (null != saved && null != checkpoint && !saved.equals(checkpoint))
@@ -261,13 +264,14 @@ public final class Verify
         final CheckpointFolder.Found found = nodes.newestOf(folder);
         final SurplusPass pass =
             null == found ? new SurplusPass(nodes.model()) : folder.restore(found, new SurplusPass(new EventModel()));
-        // A fixed slice would fall ever further behind tables that grow.
+        // Scale the row budget with the rows of this run. A fixed budget would fall ever further behind growing tables.
         final long maxRows = null == commandLine.surplusRows ? Long.MAX_VALUE :
             Math.max(commandLine.surplusRows, 1 == firstSeq ? 0 : SURPLUS_PACE * stores.rowCount());
         if (stores.findSurplus(pass, maxRows))
         {
             requireStoredEventsRecorded();
-            // The newest mark proves the pass's history, also once the events of its first one are purged.
+            // Save under the newest mark, which can still be verified after the events of the pass's first mark are
+            // purged.
             if (!pass.isComplete())
             {
                 folder.save(nodes.lastMark(), pass);
