@@ -4,22 +4,27 @@ import org.agrona.DirectBuffer;
 
 import java.util.List;
 
-/** How far the listener has got in one account's reports. */
+/** The listener's position in one account's sequence of execution reports. */
 final class AccountCursor
 {
     final long accountId;
-    /** The last report that was delivered or given up; {@link ExchangeClient#FROM_SNAPSHOT} until one is known. */
+    /**
+     * The accountSeq of the last report that was delivered or skipped; {@link ExchangeClient#FROM_SNAPSHOT} until one
+     * is known.
+     */
     long accountSeq;
-    /** Reports up to here may have been given up, so a late one is no duplicate. */
+    /** Reports up to this accountSeq may have been skipped, so one that arrives late is not a duplicate. */
     long skippedSeq;
-    /** Up to here, only the {@link GapRepairer} knows whether a report was delivered. */
+    /** For reports up to this accountSeq, only the {@link GapRepairer} knows whether they were delivered. */
     long repairableSeq;
-    /** Whether the caller has named the account, and so expects a gateway. */
+    /**
+     * Whether the caller has asked to follow this account, and therefore expects a gateway to replay missed reports.
+     */
     boolean isFollowed;
     boolean needsSnapshot;
-    /** Whether the leader has yet to name the account's last report. */
+    /** Whether the client still needs the account's last accountSeq from the leader. */
     boolean needsProbe;
-    /** Whether the next message may show that a restore has taken the account back. */
+    /** Whether the session is new, so that the next message may reveal that a restore has rolled the account back. */
     boolean isNewSession;
     /** A cluster session of the history to which {@link #accountSeq} belongs; 0 if none is known. */
     long sessionId;

@@ -18,7 +18,7 @@ import java.nio.file.Path;
  */
 final class AeronConnection implements AutoCloseable
 {
-    /** The length of a message that {@link #onReceived} counts as one. */
+    /** The number of bytes that counts as one message for {@link #onReceived}. */
     static final int MESSAGE_BYTES = 512;
 
     /**
@@ -119,7 +119,10 @@ final class AeronConnection implements AutoCloseable
         idleStrategy.idle(workCount);
     }
 
-    /** A caller that polls without idling does not run the driver, and would wait for the end of the loan. */
+    /**
+     * Returns a borrowed media driver to its own thread if the caller polls without idling. The caller runs the driver
+     * only while idling, so its messages would otherwise wait until the loan expires.
+     */
     void onPoll()
     {
         if (null != idleStrategy && !hasIdledSincePoll)

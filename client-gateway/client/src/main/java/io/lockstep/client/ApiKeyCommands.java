@@ -48,8 +48,8 @@ public abstract class ApiKeyCommands
     }
 
     /**
-     * Revokes an API key for good, at every gateway. A key that the exchange does not know is barred, so that no key
-     * file brings it in later. Requires the role GATEWAY or ADMIN, and feature level 7.
+     * Revokes an API key permanently, at every gateway. A key that the exchange does not know is barred, so that it
+     * cannot be imported from a key file later. Requires the role GATEWAY or ADMIN, and feature level 7.
      *
      * @param digestHigh with {@code digestLow}, the first 128 bits of the API key's SHA-256, big-endian.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.

@@ -97,15 +97,18 @@ final class ArchiveReplayer implements AutoCloseable
     }
 
     /**
-     * Whether the node has deleted the events after the checkpoint, so that the replay starts at a later one. The
-     * event archive must then supply the events up to that one, unless they are skipped.
+     * Whether the node has deleted the events right after the checkpoint, so that the replay starts at a later event.
+     * The event archive must then supply the missing events, unless they are skipped.
      */
     boolean isAhead()
     {
         return isAhead;
     }
 
-    /** Whether a replay that is ahead starts at a term, whose first event is the anchor for the event archive. */
+    /**
+     * Whether a replay that {@link #isAhead} starts at a term boundary. That term's first event is the anchor: its hash
+     * selects the current history among the event archive's files.
+     */
     boolean needsAnchor()
     {
         return needsAnchor;

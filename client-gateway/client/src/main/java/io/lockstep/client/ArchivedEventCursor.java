@@ -17,9 +17,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Walks through the event archive from a position up to the first event that a node still has. It never blocks: another
- * thread reads and verifies the files, one ahead. It throws {@link NodeFailoverException} when a file is unusable. Not
- * thread-safe.
+ * Iterates over the event archive, from a position up to the first event that a node still has. It never blocks:
+ * another thread reads and verifies the files, one file ahead. It throws {@link NodeFailoverException} when a file is
+ * unusable. Not thread-safe.
  */
 final class ArchivedEventCursor implements AutoCloseable
 {
@@ -160,7 +160,7 @@ final class ArchivedEventCursor implements AutoCloseable
     @Override
     public void close()
     {
-        // An interrupt would wait for a read that hangs.
+        // Do not interrupt the loader: the interrupt call itself would block on a hung file read.
         next.cancel(false);
     }
 }

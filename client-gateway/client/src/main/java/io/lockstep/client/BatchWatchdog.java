@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends a batch whose owner has stopped polling. A program may send a burst and then sleep, and its commands must not
- * wait for that. The thread starts with the first batch, and sleeps while there are none.
+ * Flushes a batch whose owner has stopped polling. A program may send a burst and then sleep, and its commands must not
+ * wait until it wakes. The watchdog's thread starts with the first batch, and sleeps while no batch is open.
  */
 final class BatchWatchdog implements AutoCloseable
 {
@@ -77,7 +77,7 @@ final class BatchWatchdog implements AutoCloseable
         }
         catch (final RuntimeException ignore)
         {
-            // The batch stays, so the owner meets the same failure at its next poll, on its own thread.
+            // The unsent batch is kept, so the owner gets the same exception on its own thread at its next poll.
         }
     }
 

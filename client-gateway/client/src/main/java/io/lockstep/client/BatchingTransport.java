@@ -30,7 +30,7 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
     private final BatchReader replies = new BatchReader();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
-    /** Only the {@link BatchWatchdog} ever contends for it. */
+    /** Guards the batch. It is normally uncontended, because the {@link BatchWatchdog} is the only other thread. */
     private final ReentrantLock lock = new ReentrantLock();
     private final ExchangeClient.Context context;
     private final Receiver receiver;
@@ -58,7 +58,7 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         try
         {
             lastPollNs = nowNs;
-            // The second flush sends what the listener has added.
+            // The second flush sends the commands that the listener has issued during the poll.
             return flushCounted() + session.poll(nowNs) + flushCounted();
         }
         finally
@@ -108,7 +108,10 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         return true;
     }
 
-    /** A cluster below feature level 8 rejects the question. It is repeated, because the level can rise. */
+    /**
+     * Sends an empty batch to find out whether the cluster accepts batches. A cluster below feature level 8 rejects it.
+     * The probe is repeated, because the level can be raised.
+     */
     private void ask()
     {
         if (lastPollNs - askAtNs >= 0 && session.maxMessageLength() > 0)
@@ -265,7 +268,7 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         return session.lastFailure();
     }
 
-    /** Sends the gathered commands first, because their responses are what ends the sleep. */
+    /** Flushes the batch before sleeping, because the sleep waits for the responses to those commands. */
     public void idle(final int workCount)
     {
         flushIfFree();

@@ -31,7 +31,10 @@ final class ClusterSession implements ClusterTransport, EgressListener
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long KEEP_ALIVE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** After this wait for a pause, the successor takes over as after a reconnect, with resends. */
+    /**
+     * How long to wait for a moment with no command in flight. After this timeout the successor session takes over
+     * anyway, and pending commands are resent as after a reconnect.
+     */
     private static final long HAND_OVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int EGRESS_POLLS = 16;
     private static final int OFFER_ATTEMPTS = 3;
@@ -168,7 +171,7 @@ final class ClusterSession implements ClusterTransport, EgressListener
         final int length,
         final Header header)
     {
-        // A batch fills the receiver window as several messages do.
+        // A batch uses as much of the receiver window as several messages, so count it by its length.
         connection.onReceived(length / AeronConnection.MESSAGE_BYTES);
         if (!signer.hasKey() && isTemplate(ProofOfferReportDecoder.TEMPLATE_ID, buffer, offset, length))
         {
@@ -225,7 +228,9 @@ final class ClusterSession implements ClusterTransport, EgressListener
         receiver.onConnected(leaderMemberId);
     }
 
-    /** The guard comes first, because the receiver starts to resend. */
+    /**
+     * Notifies the guard before the receiver, because the receiver starts resending commands that the guard must check.
+     */
     private void onLeader(final int leaderMemberId)
     {
         if (null != guard)
@@ -359,7 +364,10 @@ final class ClusterSession implements ClusterTransport, EgressListener
         return workCount;
     }
 
-    /** A failure leaves the current session alone. The next attempt follows a backoff, unless the key was rejected. */
+    /**
+     * Advances the opening of the successor session. A failure does not affect the current session, and is retried
+     * after a backoff unless the key was rejected.
+     */
     private int pollSuccessor(final long nowNs)
     {
         try
@@ -451,7 +459,8 @@ final class ClusterSession implements ClusterTransport, EgressListener
         }
         else if (ex instanceof AuthenticationException && SessionEndReason.LOGON_REJECTED != endReason)
         {
-            // A rejected logon alone may be a lockout, which ends. An announcement alone may be a change of rights.
+            // The key counts as revoked only if a revocation was announced and a logon was then rejected. A rejected
+            // logon alone may be a temporary lockout, and an announcement alone may be a change of rights.
             endReason = isRevocationAnnounced ? SessionEndReason.KEY_REVOKED : SessionEndReason.LOGON_REJECTED;
             receiver.onSessionEnded(endReason);
         }

@@ -33,7 +33,10 @@ interface ClusterTransport extends AutoCloseable
         {
         }
 
-        /** The number of commands that await a response. The default makes every change of session known. */
+        /**
+         * The number of commands that await a response. The default of 1 rules out a silent hand-over, so the receiver
+         * is notified of every change of session.
+         */
         default int inFlight()
         {
             return 1;

@@ -140,9 +140,10 @@ public abstract class ControlCommands extends ApiKeyCommands
      * Needs feature level 6.
      *
      * @param instrumentId 0 for the limits over all instruments.
-     * @param maxOrders over all instruments only; an instrument has {@link InstrumentRequest#maxOpenOrders}.
-     * @param maxAlgoOrders stop-loss and take-profit orders.
-     * @param maxAmendments for one instrument only.
+     * @param maxOrders applies only to the limits over all instruments; a single instrument uses {@link
+     *     InstrumentRequest#maxOpenOrders}.
+     * @param maxAlgoOrders the limit on stop-loss and take-profit orders.
+     * @param maxAmendments applies only to a single instrument.
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
     public final long setOrderLimits(
@@ -171,7 +172,8 @@ public abstract class ControlCommands extends ApiKeyCommands
     }
 
     /**
-     * Limits the fills of one incoming order, whose rest then expires. Needs feature level 8.
+     * Limits the number of fills of one incoming order. At the limit, the order's remainder expires. Needs feature
+     * level 8.
      *
      * @param instrumentId 0 for the exchange-wide limit, which applies to instruments without their own.
      * @param maxFills positive, {@link FillLimit#UNLIMITED}, or for one instrument {@link FillLimit#EXCHANGE_WIDE}.
@@ -306,7 +308,8 @@ public abstract class ControlCommands extends ApiKeyCommands
     }
 
     /**
-     * States that a hold from before a restore or a promotion was not paid. Needs feature level 8.
+     * Confirms that a withdrawal hold from before a restore or a standby's promotion was not paid out. Needs feature
+     * level 8.
      *
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */
@@ -331,7 +334,8 @@ public abstract class ControlCommands extends ApiKeyCommands
     }
 
     /**
-     * Frees this session's corrections from the second person, until the exchange opens. Needs feature level 8.
+     * Exempts this session's post-restore corrections from approval by a second person, until the exchange opens. Needs
+     * feature level 8.
      *
      * @return the correlation id, or BACK_PRESSURED or NOT_CONNECTED.
      */

@@ -71,7 +71,10 @@ final class Conversation implements ClusterTransport.Receiver
     private ClusterTransport transport;
     private ReplyRouter router;
     private long nextCorrelationId;
-    /** The replies to earlier commands may have been lost with a leader or a session. */
+    /**
+     * The first correlation id used with the current leader and session. Replies to commands with lower ids may have
+     * been lost.
+     */
     private long firstIdOfLeader;
     private long lastOrderTimeNs;
     private long resendCount;
@@ -205,7 +208,7 @@ final class Conversation implements ClusterTransport.Receiver
         return sendInWindow(templateId, length, accountId, false, 0);
     }
 
-    /** As {@link #sendOrder}. Each level counts against the key's message limit. */
+    /** As {@link #sendOrder}, for quotes. Each quote level counts against the key's message limit. */
     long sendQuotes(final int length, final long accountId, final int levelCount)
     {
         return sendInWindow(ReplaceQuotesDecoder.TEMPLATE_ID, length, accountId, false, levelCount);
@@ -414,7 +417,7 @@ final class Conversation implements ClusterTransport.Receiver
             onAnswer(correlationId, Bool.TRUE == executionReport.lastOfCommand());
     }
 
-    /** The mark must have a reply before the listener can pass it on. */
+    /** Records a reply in the guard's history mark. This must happen before the listener can pass the reply on. */
     private void markReply(final long eventSeq, final long clusterTimeNs)
     {
         if (null != context.leaderGuard())
@@ -423,7 +426,7 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** The listener gets the report at once, because an unknown outcome may follow it. */
+    /** Passes the report to the listener directly, so that it precedes any unknown outcome that this method reports. */
     private boolean onSiteReport(final DirectBuffer buffer, final int offset)
     {
         final long correlationId = siteReport.wrapAndApplyHeader(buffer, offset, header).correlationId();
@@ -446,7 +449,7 @@ final class Conversation implements ClusterTransport.Receiver
         final long correlationId = commandResult.wrapAndApplyHeader(buffer, offset, header).correlationId();
         if (RejectCode.NONE == commandResult.code())
         {
-            // A duplicate may have the time of its first copy.
+            // A duplicate's result may carry the cluster time of the first copy, so its time is not used as a bound.
             markReply(commandResult.eventSeq(),
                 Bool.TRUE == commandResult.duplicate() ? Long.MAX_VALUE : commandResult.clusterTimeNs());
         }
@@ -502,7 +505,10 @@ final class Conversation implements ClusterTransport.Receiver
         }
     }
 
-    /** The key may have lost its right after the first copy was applied, and that check precedes deduplication. */
+    /**
+     * Whether a command from before the last reconnect was rejected as unauthorised. Its first copy may still have been
+     * applied: the key may have lost its right since, and authorisation is checked before deduplication.
+     */
     private boolean isUnauthorisedResend(final long correlationId)
     {
         return RejectCode.UNAUTHORISED == commandResult.code() && correlationId < firstIdOfLeader;
@@ -580,8 +586,9 @@ final class Conversation implements ClusterTransport.Receiver
     }
 
     /**
-     * The message limit does not pace these. New commands, also cancels, must wait behind them, and a command that is
-     * beyond the limit gets a verdict from the exchange, whereas here it could only time out.
+     * Resends the pending commands after a connect, without pacing by the message limit. New commands, including
+     * cancels, must wait behind these resends. Also, a command beyond the limit gets a verdict from the exchange,
+     * whereas one held back here could only time out.
      */
     private int resendAfterConnect(final long nowNs)
     {
@@ -608,7 +615,8 @@ final class Conversation implements ClusterTransport.Receiver
             {
                 if (nowNs - pending.resendAtNs(slot) >= 0)
                 {
-                    // The oldest is never held back, because unanswered commands do not drain.
+                    // The oldest command is never paced, because the pacer's bucket drains only when commands are
+                    // answered.
                     final boolean isPaced =
                         slot != pending.head() && !messagePacer.admitsOverdueResend(slot, lastAnswerNs);
                     if (count == RESEND_BATCH || isPaced || !resend(slot, nowNs))
@@ -619,12 +627,16 @@ final class Conversation implements ClusterTransport.Receiver
                 }
             }
         }
-        // The answers to a full batch must not postpone the next one, or a lost backlog would time out.
+        // After a full batch of resends, keep resending even if answers arrive. Otherwise a backlog of lost commands
+        // would time out.
         continuesResends = RESEND_BATCH == count;
         return count;
     }
 
-    /** The exchange answers in order. While it answers earlier commands, a copy would only lengthen its queue. */
+    /**
+     * Whether a command is worth resending. The exchange answers in order, so while it is still answering earlier
+     * commands, a resend would only lengthen its queue.
+     */
     private boolean mayBeLost(final int slot, final long nowNs)
     {
         return nowNs - pending.firstSentNs(slot) >= resendIntervalNs && (continuesResends ||

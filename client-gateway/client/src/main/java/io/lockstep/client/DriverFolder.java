@@ -13,13 +13,16 @@ import java.util.UUID;
 
 /**
  * Makes sure that an embedded driver's directory is deleted, because it takes tens of megabytes of shared memory. A
- * shutdown hook does that for a process that a signal ends. After SIGKILL the next client does, which can take the
- * directory's file lock. A heartbeat would not tell a dead process from a paused one.
+ * shutdown hook deletes it when a signal ends the process. After SIGKILL, the next client finds the directory's file
+ * lock free and deletes it. A lock is used because a heartbeat cannot tell a dead process from a paused one.
  */
 final class DriverFolder implements AutoCloseable
 {
     private static final String LOCK_PREFIX = "lockstep-owner-";
-    /** Closing any channel of a file releases the process's lock on it, so a process must not probe its own. */
+    /**
+     * The name of this process's lock files, which it must never probe: closing any channel of a file releases the
+     * process's lock on that file.
+     */
     private static final String OWN_LOCK = LOCK_PREFIX +
         System.getProperties().computeIfAbsent("lockstep.process.token", (key) -> UUID.randomUUID().toString());
 
@@ -33,7 +36,7 @@ final class DriverFolder implements AutoCloseable
         try
         {
             Runtime.getRuntime().addShutdownHook(removal);
-            // The file gets its name only once it is locked.
+            // The lock file gets its final name only after it is locked, so no other process finds it unlocked.
             final Path unnamed = folder.resolve("lock");
             lock = FileChannel.open(unnamed, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             lock.lock();
@@ -60,7 +63,10 @@ final class DriverFolder implements AutoCloseable
         }
     }
 
-    /** Another user's directory is never free, because that user could have put links into it. */
+    /**
+     * Whether the lock file's directory is abandoned and may be deleted. Another user's directory never qualifies,
+     * because that user could have put symbolic links into it.
+     */
     private static boolean isFree(final File file)
     {
         try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.WRITE))

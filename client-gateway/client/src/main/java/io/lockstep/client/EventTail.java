@@ -50,7 +50,7 @@ public final class EventTail implements AutoCloseable
     private ArchiveReplayer node;
     private ArchivedEventCursor archived;
     private ExecutorService fileLoader;
-    /** Whether the next skip leaves the event archive aside, because it has failed. */
+    /** Whether reading the event archive has failed. The next skip over deleted events then ignores the archive. */
     private boolean hasArchiveFailed;
     private long followingSinceNs;
     private int preferredNode = Aeron.NULL_VALUE;
@@ -224,7 +224,10 @@ public final class EventTail implements AutoCloseable
         archived = null;
     }
 
-    /** Acts only on a change, so that the tail can still fail over from a preferred node that is unusable. */
+    /**
+     * Switches to the preferred node, but only when the preference changes. The tail can thus still fail over from a
+     * preferred node that is unusable.
+     */
     private void followPreference(final long nowNs)
     {
         final int preferred = context.preferredNode.getAsInt();
@@ -328,7 +331,10 @@ public final class EventTail implements AutoCloseable
         return 1;
     }
 
-    /** The event itself is not delivered, because its predecessor's hash is needed to verify it. */
+    /**
+     * Makes this event the checkpoint without delivering it, because it cannot be verified without its predecessor's
+     * hash.
+     */
     private void skipTo(final DirectBuffer buffer, final int offset, final int length, final long endPosition)
     {
         final Checkpoint checkpoint =
@@ -338,7 +344,7 @@ public final class EventTail implements AutoCloseable
         hasArchiveFailed = false;
     }
 
-    /** One thread serves all attempts, so a store that hangs costs no more than that thread. */
+    /** All attempts share one loader thread, so a hung file store blocks at most that thread. */
     private ExecutorService fileLoader()
     {
         if (null == fileLoader)

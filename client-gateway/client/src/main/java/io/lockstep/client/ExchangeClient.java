@@ -212,8 +212,8 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
     }
 
     /**
-     * Returns a value that ties the report or snapshot that is being delivered to the exchange's history. Persist it
-     * with that accountSeq, for {@link Context#followAccount(long, long, long)}. It changes with each session.
+     * Returns an id for the exchange history to which the report or snapshot being delivered belongs. Persist it with
+     * that accountSeq, for {@link Context#followAccount(long, long, long)}. It changes with each session.
      */
     public long historyId()
     {
@@ -551,9 +551,9 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
         }
 
         /**
-         * As {@link #followAccount(long, long)}, but it also notices a restore that has reused that number.
+         * As {@link #followAccount(long, long)}, but also detects a restore after which that accountSeq was reused.
          *
-         * @param historyId {@link ExchangeClient#historyId()} during the last report.
+         * @param historyId the value of {@link ExchangeClient#historyId()} while the last report was delivered.
          */
         public Context followAccount(final long accountId, final long lastAccountSeq, final long historyId)
         {
@@ -587,7 +587,9 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
             return recoveryTimeoutNs;
         }
 
-        /** For a gateway: takes the traders' queries for replays, from within {@link ExchangeClient#poll()}. */
+        /**
+         * For a gateway: sets the handler for traders' replay queries. It is called from {@link ExchangeClient#poll()}.
+         */
         public Context reportServer(final Consumer<ForwardedReportQueryDecoder> reportServer)
         {
             this.reportServer = reportServer;

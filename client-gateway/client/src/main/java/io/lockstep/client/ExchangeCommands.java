@@ -422,8 +422,8 @@ public abstract class ExchangeCommands extends ControlCommands
     }
 
     /**
-     * Cancels an account's orders that have this connection id among their {@link OrderRequest#field fields}. It is for
-     * a program that serves connections of its own. Needs feature level 8.
+     * Cancels an account's orders that have this connection id among their {@link OrderRequest#field fields}. It is
+     * meant for a program, such as a gateway, that places orders for its own client connections. Needs feature level 8.
      */
     public final long cancelConnectionOrders(final long accountId, final long connectionId)
     {

@@ -148,8 +148,8 @@ public interface ExchangeListener
     }
 
     /**
-     * Delivers a report from a gap that was UNAVAILABLE. Later reports have overtaken it, so count its fill, but take
-     * neither the order's state nor the accountSeq from it.
+     * Delivers a report from a gap that was UNAVAILABLE. Later reports have already been delivered, so count its fill,
+     * but ignore its order state and its accountSeq.
      */
     default void onLateReport(final ExecutionReportDecoder report)
     {

@@ -30,7 +30,7 @@ public final class FeedReader implements AutoCloseable
     static final int SNAPSHOT_STREAM_ID = 202;
 
     private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+]):(\\d{1,5})");
-    /** The snapshots use the port after it. */
+    /** One below the highest port, because a feed's snapshots use the next port up. */
     private static final int MAX_PORT = 65_534;
 
     private final BookKeeper keeper;
@@ -126,7 +126,8 @@ public final class FeedReader implements AutoCloseable
         }
         for (final FeedSubscription subscription : snapshots)
         {
-            // A snapshot is of no use before the increments that follow it arrive.
+            // Subscribe to snapshots only while increments arrive, because a snapshot is useless without those that
+            // follow it.
             packetCount += subscription.poll(aeron, !isSilent && !keeper.isLive(), snapshotHandler, nowNs);
         }
         connection.onReceived(packetCount);
@@ -168,7 +169,8 @@ public final class FeedReader implements AutoCloseable
 
     private void onSnapshot(final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
-        // The other feed's snapshot may be ahead of the increments, and would make live books stale again.
+        // Ignore snapshots once live: the other feed's may be ahead of the increments, and would make the books stale
+        // again.
         if (!keeper.isLive())
         {
             onIncrement(buffer, offset, length, header);

@@ -7,10 +7,13 @@ import org.agrona.collections.LongHashSet;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Fetches the reports that delivery has skipped for lack of a gateway. It holds no reply. Not thread-safe. */
+/**
+ * Fetches the reports that were skipped because no gateway was available. It does not hold back other replies
+ * meanwhile. Not thread-safe.
+ */
 final class GapRepairer implements ReportFetcher.Receiver
 {
-    /** A client that no gateway can reach collects gaps for ever. */
+    /** Bounds memory, because a client that no gateway can reach would accumulate gaps for ever. */
     private static final int MAX_GAPS = 4_096;
 
     final ReportFetcher fetcher;
@@ -27,7 +30,7 @@ final class GapRepairer implements ReportFetcher.Receiver
         void onServerSilent();
     }
 
-    /** @param delivered the numbers that a former leader has sent late, and the listener has got already. */
+    /** @param delivered the accountSeqs in the gap that a former leader sent late and that the listener already has. */
     private record Gap(AccountCursor cursor, long afterSeq, long lastSeq, LongHashSet delivered)
     {
     }
@@ -46,14 +49,14 @@ final class GapRepairer implements ReportFetcher.Receiver
             gaps.add(new Gap(new AccountCursor(accountId, afterSeq), afterSeq, lastSeq, new LongHashSet()));
     }
 
-    /** Notes a skipped report that has come after all. Returns false if a repair has delivered it, or may have. */
+    /** Records that a skipped report has arrived late. Returns false if a repair has delivered it, or may have. */
     boolean claim(final long accountId, final long accountSeq)
     {
         return gaps.stream().anyMatch((gap) -> accountId == gap.cursor.accountId &&
             accountSeq > gap.cursor.accountSeq && accountSeq <= gap.lastSeq && gap.delivered.add(accountSeq));
     }
 
-    /** The new history of a restore cannot fill the gaps of the lost one. */
+    /** Drops all gaps after a restore, because the new history does not have the lost history's reports. */
     void forget()
     {
         gaps.clear();

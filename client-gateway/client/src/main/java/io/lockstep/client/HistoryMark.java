@@ -24,8 +24,9 @@ import java.util.function.Consumer;
 /**
  * The furthest {@link SeenHistory} of a gateway or a bridge, kept in a file for a {@link LeaderGuard}.
  * <p>
- * The file is memory-mapped, so it survives a killed process, and it is forced to disk once a second. Updates alternate
- * between two checksummed slots, so a torn one leaves the one before. Thread-safe; an update does not allocate.
+ * The file is memory-mapped, so it survives a killed process, and it is fsynced once a second. Updates alternate
+ * between two checksummed slots, so a torn write leaves the previous update intact. Thread-safe; an update does not
+ * allocate.
  */
 public final class HistoryMark implements AutoCloseable
 {
@@ -87,7 +88,7 @@ public final class HistoryMark implements AutoCloseable
         {
             if (channel.size() < 2 * SLOT_LENGTH)
             {
-                // On a full disk, a write to a sparse mapping would raise SIGBUS.
+                // Allocate the file's blocks now: on a full disk, a write to a sparse mapping would raise SIGBUS.
                 channel.write(ByteBuffer.allocate(2 * SLOT_LENGTH - (int)channel.size()), channel.size());
             }
             return channel.map(FileChannel.MapMode.READ_WRITE, 0, 2 * SLOT_LENGTH);
@@ -154,11 +155,11 @@ public final class HistoryMark implements AutoCloseable
     }
 
     /**
-     * Notes an event that was read. The mark never moves to another history: the event must follow from it, or the
-     * leader must have confirmed it.
+     * Records an event that was read. The mark never moves to another history: either the event must follow from the
+     * mark, or the leader must have confirmed the mark.
      *
-     * @param positionBefore the stream position after the event before.
-     * @param hashBefore the chain hash of the event before.
+     * @param positionBefore the stream position after the previous event.
+     * @param hashBefore the chain hash of the previous event.
      */
     public synchronized void onEvent(
         final DirectBuffer buffer,
@@ -213,7 +214,7 @@ public final class HistoryMark implements AutoCloseable
         isConfirmed = value;
     }
 
-    /** Has each guard ask the leader again, because the event stream no longer continues the mark. */
+    /** Makes each guard check the leader again. Called when the event stream no longer continues from the mark. */
     public synchronized void doubt()
     {
         isConfirmed = false;
@@ -225,7 +226,7 @@ public final class HistoryMark implements AutoCloseable
         return doubtCount;
     }
 
-    /** Forgets all, once the operator has accepted the loss. */
+    /** Erases the mark, once the operator has accepted the loss of events. */
     public synchronized void clear()
     {
         Arrays.fill(fields, 0);

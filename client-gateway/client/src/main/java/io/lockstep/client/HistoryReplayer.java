@@ -28,7 +28,8 @@ final class HistoryReplayer implements AutoCloseable
         final long nowNs)
     {
         this.seen = seen;
-        // Only the next event can confirm a checkpoint whose own event is not read again.
+        // The checkpoint's own event is not replayed, so read at least the next event, whose hash confirms the
+        // checkpoint.
         targetEventSeq = Math.max(seen.lastEventSeq(), seen.from().eventSeq() + 1);
         verifier = new ChainVerifier(seen.from(), 0);
         node = new ArchiveReplayer(
@@ -68,7 +69,7 @@ final class HistoryReplayer implements AutoCloseable
         }
         catch (final NodeFailoverException ex)
         {
-            // A node that has deleted these events is far beyond them, and has nothing left to compare.
+            // A node that has already deleted these events is far beyond them and has nothing to compare, so it passes.
             isFound = node.hasDeletedStart();
             if (!isFound)
             {

@@ -11,15 +11,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps a client from sending anything, resends included, to a leader that lacks what this process has seen. Such a
- * leader has lost acknowledged commands, and would pay a withdrawal again.
+ * Keeps a client from sending anything, resends included, to a leader that lacks events which this process has seen.
+ * Such a leader has lost acknowledged commands, and would pay a withdrawal again.
  * <p>
  * For each new session or leader, the guard reads the last event of its {@link HistoryMark} from that leader's archive.
- * It needs no command for that, so it works with nodes of any release. It keeps trying until the leader has the event.
+ * This needs no command, so it works with nodes of any release. The guard keeps trying until the leader has the event.
  * <p>
- * An ordinary failover needs no replay. The new leader reports the term and the event at which its log stood. If that
- * is the term of the confirmed leader, Raft's log matching makes one log a prefix of the other. The new leader then has
- * the mark if it has as many events.
+ * An ordinary failover needs no replay. The new leader reports the last term and event in its log at its election. If
+ * that is the term of the previously confirmed leader, Raft's log matching makes one log a prefix of the other. The new
+ * leader then has the marked event if its log reaches that far.
  * <p>
  * A guard serves one client at a time, on that client's thread. Only {@link #refusal()} is thread-safe.
  */
@@ -42,13 +42,13 @@ public final class LeaderGuard
     private int doubtCount;
     private int leaderId;
     private long termId = NO_TERM;
-    /** The term of the leader before, if it was confirmed in this session. */
+    /** The leadership term of the previous leader, if that leader was confirmed in this session. */
     private long confirmedTermId = NO_TERM;
-    /** The last event that was compared with that leader. */
+    /** The last event that was checked against the previous leader. */
     private long confirmedEventSeq;
-    /** The last event of the mark that the last attempt or report has covered. */
+    /** The mark's last event that the latest replay attempt or TermReport has covered. */
     private long checkedEventSeq;
-    /** The report and the notice of a new leader arrive in either order. */
+    /** The latest TermReport. It is kept because it may arrive before or after the notification of the new leader. */
     private TermStart reported;
     private int attemptCount;
     private long begunNs;
@@ -65,12 +65,14 @@ public final class LeaderGuard
     public LeaderGuard(final HistoryMark mark, final EventTail.Context archives, final Consumer<String> listener)
     {
         this.mark = mark;
-        // Only the leader's own recording counts.
+        // Disable the event archive: only the leader's own recording shows which events the leader has.
         this.archives = archives.eventArchive(null);
         this.listener = listener;
     }
 
-    /** Returns why the leader gets no command; null if it does, or while a check takes its usual time. */
+    /**
+     * Returns why commands to the leader are held back; null if they are not, or while a check takes its usual time.
+     */
     public String refusal()
     {
         return refusal;
@@ -82,7 +84,9 @@ public final class LeaderGuard
         return isHolding;
     }
 
-    /** Holds commands back until a leader has once confirmed these histories too. Each attempt asks for them anew. */
+    /**
+     * Holds commands back until one leader has also confirmed these histories. Each attempt calls the supplier again.
+     */
     public void alsoRequire(final Supplier<List<SeenHistory>> histories)
     {
         others = histories;
@@ -187,7 +191,7 @@ public final class LeaderGuard
         }
 
         final SeenHistory seen = mark.seen();
-        // The tail may read from any node, so an event of another term need not be one of the confirmed leader.
+        // The tail may read from any node, so an event of another term may not be in the confirmed leader's log.
         final boolean isOfConfirmedLeader =
             seen.eventSeq() <= confirmedEventSeq || mark.eventTermId() == confirmedTermId;
         if (isOfConfirmedLeader && seen.lastEventSeq() <= reported.eventSeq() &&
@@ -206,7 +210,7 @@ public final class LeaderGuard
         if (null == replayer)
         {
             final String[] endpoints = archives.archives().split(",");
-            // A list that omits the leader leaves only the other nodes to ask.
+            // If the configured archives do not include the leader's, try the other nodes in turn.
             final String endpoint = endpoints[leaderId < endpoints.length ? leaderId : attemptCount % endpoints.length];
             replayer = new HistoryReplayer(archives, connection.aeron(), archives.concludeKey(), endpoint, seen, nowNs);
         }
@@ -217,7 +221,7 @@ public final class LeaderGuard
     {
         closeReplayer();
         unconfirmed.remove();
-        // The mark comes first in each attempt.
+        // Each attempt checks the mark before any other history, so the mark is confirmed by now.
         mark.isConfirmed(true);
         if (unconfirmed.isEmpty())
         {

@@ -7,30 +7,42 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a session within its share of the key's message limit, with a copy of the exchange's leaky bucket. The exchange
- * charges a command at some time between its send and its answer. So here a command does not drain until it is
- * answered, and a stall of the exchange cannot turn a steady flow into a burst. Not thread-safe; allocation-free.
+ * Keeps a session within its share of the key's message limit, by mirroring the exchange's leaky bucket. The exchange
+ * charges a command at some time between its send and its answer. So a command's usage drains here only after its
+ * answer, and a stall of the exchange cannot turn a steady flow into a burst. Not thread-safe; allocation-free.
  */
 final class MessagePacer
 {
-    /** The exchange rejects orders from 1 s on, and cancels from 2 s on. The margins are for resent copies. */
+    /**
+     * The bucket usage up to which orders are sent. The exchange rejects orders from 1 s of usage on, and cancels from
+     * 2 s on. The lower limits here leave room for resends.
+     */
     private static final long ORDERS_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RECOVERY_NS = TimeUnit.MILLISECONDS.toNanos(750);
     private static final long CANCELS_NS = TimeUnit.MILLISECONDS.toNanos(900);
-    /** Copies get their first verdict at any usage, so they only have to stay short of a full bucket. */
+    /**
+     * The bucket usage up to which resends are sent. The exchange gives a resend its original verdict at any usage, so
+     * resends only have to stay below a full bucket.
+     */
     private static final long COPIES_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
-    /** As many as the default timeouts allow. The exchange tolerates them, also after a cut of the limit. */
+    /**
+     * Copies of a command that are never paced: as many as the default timeouts allow. The exchange tolerates that
+     * many, even after the limit is lowered.
+     */
     private static final int UNPACED_COPIES = 3;
-    /** A leader repeats a limit every second, but does not report that there is none. */
+    /**
+     * How long to wait after a connect for the limit to be reported. A leader repeats a limit every second, but sends
+     * nothing if there is no limit.
+     */
     private static final long CONFIRMATION_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int[] messagesBySlot;
-    /** The copies of each command that the current leader has been sent in the current session. */
+    /** By slot: how many copies of the command were sent to the current leader in the current session. */
     private final int[] copiesBySlot;
     private final long[] lastSentNsBySlot;
     private int messagesPerSecond;
-    /** The usage of one message; 0 without a limit. */
+    /** The bucket usage that one message costs; 0 without a limit. */
     private long costNs;
     private long inFlightMessages;
     private long answeredNs;
@@ -56,7 +68,7 @@ final class MessagePacer
         }
     }
 
-    /** What was sent before is lost or charged by now, and the next report has the usage. */
+    /** Resets the in-flight usage: earlier messages are lost or already charged, and the next report has the usage. */
     void onConnected()
     {
         Arrays.fill(copiesBySlot, 0);
@@ -94,15 +106,16 @@ final class MessagePacer
         return 0 == costNs || usedNs() < (MessageLimit.isCancel(templateId, levelCount) ? CANCELS_NS : ORDERS_NS);
     }
 
-    /** A ReportQuery goes before new orders, because reports wait for its answer. */
+    /** Whether a ReportQuery may be sent. It has priority over new orders, because held reports wait for its answer. */
     boolean admitsReportQuery()
     {
         return 0 == costNs || usedNs() < RECOVERY_NS;
     }
 
     /**
-     * Holds back only the copies that pile up in a long stall. If the exchange has answered since the last copy, then
-     * that one is probably lost, and waiting would not drain its usage.
+     * Whether an overdue command may be resent. Only resends that pile up in a long stall are held back. If the
+     * exchange has answered anything since the last copy was sent, that copy is probably lost, and waiting would not
+     * drain its usage.
      */
     boolean admitsOverdueResend(final int slot, final long lastAnswerNs)
     {
@@ -136,8 +149,8 @@ final class MessagePacer
     }
 
     /**
-     * Call it when a command is answered or given up. Each of its copies has counted. The exchange's usage has a
-     * ceiling, without which the commands of a higher limit would block the session for minutes.
+     * Call this when a command is answered or abandoned. Every copy that was sent is charged. The usage is capped as in
+     * the exchange; otherwise commands sent under an earlier, higher limit would block the session for minutes.
      */
     void onEnded(final int slot)
     {

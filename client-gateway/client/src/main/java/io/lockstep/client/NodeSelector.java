@@ -17,7 +17,10 @@ final class NodeSelector
     private final long maxBackoffNs;
     private final NodeFailureReason[] failureReasons;
     private final String[] details;
-    /** Of each node whose last attempt has ended only because another node might have older events. */
+    /**
+     * By node: the position of its oldest event, if its last attempt ended only because another node might have older
+     * events.
+     */
     private final long[] oldestPositions;
     private int orderIndex;
     private int failures;
@@ -85,7 +88,9 @@ final class NodeSelector
         }
     }
 
-    /** Forgets the current node's oldest event, so that a node which has died since cannot be waited for. */
+    /**
+     * Clears the position of the current node's oldest event, so that the tail does not wait for a node that has died.
+     */
     void onAttempt()
     {
         oldestPositions[currentNode()] = Long.MAX_VALUE;
@@ -93,7 +98,7 @@ final class NodeSelector
 
     /**
      * Returns whether all other nodes have been tried, and none has older events than the current one. If not, the
-     * position is remembered for their turns.
+     * current node's oldest position is stored, for comparison when the other nodes are tried.
      */
     boolean hasOldestEvents(final long oldestPosition)
     {

@@ -3,23 +3,26 @@ package io.lockstep.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds a client's commands in flight by time, once the exchange answers late. A count cannot do that, because the
- * exchange's rate for one client depends on all others. Without a bound, the client's cancels would wait behind its
- * orders, and these would time out with unknown outcomes.
+ * Limits a client's commands in flight once the exchange answers late. The limit is based on time: a fixed count would
+ * not work, because the exchange's rate for one client depends on all other clients. Without a limit, the client's
+ * cancels would queue behind its orders, and the orders would time out with unknown outcomes.
  * <p>
  * The window is the number of answers in the last interval. Not thread-safe; allocation-free.
  */
 final class OrderPacer
 {
-    /** So few commands in flight are never held back. */
+    /** Up to this many commands in flight are never held back. */
     static final int MIN_WINDOW = 256;
 
     private static final long LATE_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TARGET_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Pacing removes the lateness that began it. So it ends only when it has held nothing back for this long. */
+    /**
+     * Pacing ends after it has held nothing back for this long. Latency cannot signal the end, because pacing itself
+     * keeps latency low.
+     */
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The shortest time to an answer. It keeps a distant client's window from shrinking. */
+    /** The lowest latency seen. Allowing for it keeps the window of a distant client from shrinking. */
     private long roundTripNs;
     private boolean hasAnswer;
     private long intervalStartNs;

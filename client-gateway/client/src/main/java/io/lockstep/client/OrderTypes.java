@@ -21,7 +21,7 @@ public final class OrderTypes
     /** Returns the status of an order that an OrderReduced event has reduced. */
     public static OrderStatus reducedStatus(final OrderReducedDecoder event)
     {
-        // The field has the status of an order that is not yet working, and otherwise the code of NEW.
+        // The reserved field holds the status of an order that is not yet working, and otherwise the code of NEW.
         return event.quantity() == event.leavesQuantity() ?
             OrderStatus.get((short)event.reserved()) : OrderStatus.PARTIALLY_FILLED;
     }

@@ -32,7 +32,8 @@ final class PrintingErrorHandler implements ErrorHandler
     @Override
     public synchronized void onError(final Throwable error)
     {
-        // Aeron's messages have ids and positions, which differ in each attempt.
+        // Ignore numbers when comparing errors, because Aeron's messages contain ids and positions that differ in each
+        // attempt.
         final String kind = error.toString().replaceAll("[0-9]+", "");
         if (kind.equals(lastKind) && clock.nanoTime() - printedNs < REPEAT_INTERVAL_NS)
         {

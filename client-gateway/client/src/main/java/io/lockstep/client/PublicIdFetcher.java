@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** Looks up one public id at a time, and tries the gateways in turn. Each request gets one answer. Not thread-safe. */
 final class PublicIdFetcher
 {
-    /** Lookups count up from here, so no id is also a replay's. */
+    /** The correlation ids of lookups count up from here, so they never collide with those of replays. */
     private static final long FIRST_ID = Long.MIN_VALUE / 2;
     private static final int MAX_QUEUED = 4_096;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -61,7 +61,7 @@ final class PublicIdFetcher
         }
         if (MAX_ATTEMPTS == attempts)
         {
-            // The others would each wait as long.
+            // Fail all queued lookups, because each would otherwise wait through the same attempts.
             IntStream.range(0, queue.size()).forEach((i) -> fail(correlationId, ReplayStatus.UNAVAILABLE));
             return 1;
         }

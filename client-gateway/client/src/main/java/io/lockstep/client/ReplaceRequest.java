@@ -28,7 +28,7 @@ public final class ReplaceRequest
     CharSequence clientOrderId;
     CharSequence cancelClientOrderId;
 
-    /** Only its options are used. */
+    /** Holds the new order's optional fields. The rest of this request is unused. */
     final OrderRequest options = new OrderRequest();
 
     /** Creates an empty request; see {@link #reset()}. */

@@ -4,7 +4,9 @@ import org.agrona.DirectBuffer;
 
 import java.util.List;
 
-/** Stands between the replies that {@link Conversation} has accepted and the listener. This base only passes them. */
+/**
+ * Sits between {@link Conversation} and the listener, and gets each accepted reply. This base class only forwards them.
+ */
 class ReplyRouter
 {
     final ReplyDispatcher dispatcher;

@@ -66,7 +66,7 @@ final class ReportFetcher
         return null != account;
     }
 
-    /** Fetches the reports up to {@code lastSeq}, or a snapshot if the cursor is there already. */
+    /** Fetches the reports up to {@code lastSeq}, or a snapshot if the cursor has already reached {@code lastSeq}. */
     void start(final AccountCursor cursor, final long lastSeq, final long maxStallNs, final long nowNs)
     {
         account = cursor;
@@ -91,7 +91,7 @@ final class ReportFetcher
 
     int poll(final long nowNs)
     {
-        // Neither an election nor a pause of this process is a gateway's fault.
+        // Time spent in an election or in a pause of this process does not count towards a gateway's timeout.
         final long elapsedNs = sender.isConnected() ? Math.max(0, Math.min(nowNs - lastPollNs, SILENCE_STEP_NS)) : 0;
         lastPollNs = nowNs;
         stalledNs += elapsedNs;
@@ -182,7 +182,9 @@ final class ReportFetcher
         }
     }
 
-    /** Another gateway may have a longer window, so all must say so in a row. */
+    /**
+     * How many EXPIRED answers in a row end a fetch. Every gateway must answer so, because one may keep reports longer.
+     */
     private int expiredLimit()
     {
         return Math.max(2, serverCount);

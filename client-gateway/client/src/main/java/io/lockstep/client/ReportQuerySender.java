@@ -15,7 +15,9 @@ final class ReportQuerySender
     static final long PROBE_ID = 0;
     /** The correlation id of an empty replay, which shows whether a gateway can reach this client. */
     static final long PING_ID = -1;
-    /** Replays and snapshots count down from here, so no id is also a command's. */
+    /**
+     * The correlation ids of replays and snapshots count down from here, so they never collide with those of commands.
+     */
     static final long FIRST_FETCH_ID = -2;
 
     private final UnsafeBuffer buffer =

@@ -31,9 +31,10 @@ import java.util.concurrent.TimeUnit;
  * Delivers each account's execution reports once, and in the order of their accountSeq. At a gap it holds all replies,
  * fetches exactly the missing reports, and then goes on. So a replayed report never overtakes a response.
  * <p>
- * A leader's replies to a session are reliable, so reports are lost only with a leader or a session. After either, it
- * asks for each account's last accountSeq. The answer queues like any reply, and shows a lost last report. The
- * logon names the first numbers, so that also holds before an account's first report.
+ * A leader's replies to a session are reliable, so reports are lost only when the leader or the session changes. After
+ * either, this class asks for each account's last accountSeq. The answer is queued like any reply, and reveals whether
+ * the latest reports were lost. The logon supplies the initial accountSeqs, so this works even before an account's
+ * first report.
  * <p>
  * Not thread-safe. It allocates for a new account, and while it holds replies.
  */
@@ -44,9 +45,15 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     /** The longest wait for missed reports if the account is not followed and no gateway has answered yet. */
     private static final long UNREACHED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Each attempt holds the replies, and a gateway may answer pings long before it can take a snapshot. */
+    /**
+     * Snapshots are retried rarely: each attempt holds back all replies, and a gateway may answer pings long before it
+     * can take a snapshot.
+     */
     private static final long SNAPSHOT_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
-    /** Sessions are numbered one by one, but a restore raises their ids to a floor that gains a million a second. */
+    /**
+     * A jump in session ids of this size indicates a restore. Ids normally rise by one, but a restore raises them to a
+     * floor that grows by a million a second.
+     */
     private static final long RESTORE_SESSION_GAP = 5_000_000;
     private static final int PROBES_PER_POLL = 64;
     private static final DirectBuffer SESSION_END = new UnsafeBuffer(new byte[0]);
@@ -81,7 +88,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     private boolean isTrader;
     private boolean isOff;
     private boolean hasReply;
-    /** Whether a session has ended before anything came in it, not even its LogonReport. */
+    /** Whether a session has ended before it received any message, even its LogonReport. */
     private boolean hasLostLogon;
     private boolean isHoldAnnounced;
     /** Why the held replies are being passed on without further fetches; null while recovery works. */
@@ -167,7 +174,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     {
         if (isRestoreBetween(sessionId, sender.sessionId()))
         {
-            // The new history cannot fill the gaps of the lost one.
+            // After a restore, the new history does not have the reports that are missing from the lost history.
             fetcher.finish(ReplayStatus.UNAVAILABLE);
             repairer.forget();
         }
@@ -277,7 +284,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         else if (CommandResultDecoder.TEMPLATE_ID == templateId)
         {
             reject.wrapAndApplyHeader(buffer, offset, header);
-            // The feature level can rise, and a trader may have named one wrong account.
+            // UNKNOWN_MESSAGE does not turn recovery off, because the feature level can rise. Nor does a reject for a
+            // trader, who may only have named one wrong account.
             isOff |= !isTrader && ReportQuerySender.PING_ID == reject.correlationId() &&
                 RejectCode.UNKNOWN_MESSAGE != reject.code() && !accounts.get(0).isFollowed;
             onUnsupported(reject.correlationId(), reject.accountId());
@@ -310,7 +318,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         }
     }
 
-    /** A node of an earlier release names no account in its reject. */
+    /** Handles a rejected query. A node of an earlier release omits the account id, so its reject applies to all. */
     private void onUnsupported(final long correlationId, final long accountId)
     {
         if (PublicIdFetcher.isLookup(correlationId))
@@ -381,7 +389,10 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         }
     }
 
-    /** Returns false if it has started a fetch, which must end before this reply. */
+    /**
+     * Delivers a reply. Returns false if it has instead started a fetch, which must finish before this reply is
+     * delivered.
+     */
     private boolean tryDeliver(final DirectBuffer buffer, final int offset, final int length)
     {
         final int templateId = header.wrap(buffer, offset).templateId();
@@ -410,7 +421,9 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         return true;
     }
 
-    /** Each leader repeats the numbers of the logon, so they count only for an account that is new here. */
+    /**
+     * Each new leader repeats the accountSeqs from the time of the logon, so they are used only for an unknown account.
+     */
     private void onLogon(final long accountId, final long accountSeq)
     {
         logonAccountIds.add(accountId);
@@ -452,7 +465,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         }
         else
         {
-            // A former leader's late report, which has been replayed.
+            // This report came late from a former leader, and a replay has already delivered it.
             answerAsStatus(buffer, offset, length);
         }
         return true;
@@ -464,7 +477,10 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
             accountSeq > account.repairableSeq && accountSeq <= account.skippedSeq;
     }
 
-    /** For a report that is delivered at another time. If it is a response, its command still needs an answer. */
+    /**
+     * Handles a report that the listener gets at another time. If the report is a command's response, a copy of type
+     * STATUS is delivered now, so that the command still gets its answer.
+     */
     private void answerAsStatus(final DirectBuffer buffer, final int offset, final int length)
     {
         if (ExchangeClient.NULL_ID != report.wrapAndApplyHeader(buffer, offset, header).correlationId())
@@ -475,7 +491,9 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         }
     }
 
-    /** Brings the cursor to a number that the leader has named, or starts a fetch and returns false. */
+    /**
+     * Advances the cursor to an accountSeq from the leader. If reports are missing, starts a fetch and returns false.
+     */
     private boolean tryAdvance(final AccountCursor account, final long accountSeq)
     {
         if (ExchangeClient.FROM_SNAPSHOT == account.accountSeq)
@@ -495,7 +513,7 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
         final long lastSeq = Math.max(accountSeq, account.accountSeq);
         if (null != failure && lastSeq == account.accountSeq)
         {
-            // The snapshot is tried once the held replies have passed.
+            // Recovery is failing, so the snapshot is requested again after the held replies have been delivered.
             probe(account);
             return true;
         }
@@ -600,7 +618,8 @@ final class ReportSequencer extends ReplyRouter implements ReportFetcher.Receive
     @Override
     void close()
     {
-        // A program that persists its last accountSeq must not get a report from beyond a gap.
+        // A program that persists its last accountSeq must not get a report from beyond a gap, or it would never fetch
+        // the gap.
         if (context.followedAccounts().isEmpty())
         {
             fetcher.finish(ReplayStatus.UNAVAILABLE);

@@ -27,7 +27,7 @@ final class ReportServerRouter extends ReplyRouter
         this.sender = sender;
     }
 
-    /** A leader that has started from a snapshot does not know the servers. */
+    /** Registers again, because a leader that has started from a snapshot does not know the report servers. */
     @Override
     void onConnected()
     {

@@ -39,7 +39,7 @@ final class RouteResolver
         return address instanceof Inet6Address ? '[' + address.getHostAddress() + ']' : address.getHostAddress();
     }
 
-    /** Returns null if the host has no address or no route now. The connect then fails, and names that. */
+    /** Returns null if the host has no address or no route now. The later connect then fails, and reports the cause. */
     private static InetAddress source(final String host)
     {
         try (DatagramSocket socket = new DatagramSocket())

@@ -6,8 +6,9 @@ package io.lockstep.client;
  * @param from the checkpoint before the last event that was read, or at that event if no earlier one is known.
  * @param eventSeq the last event that was read; 0 for none.
  * @param chainHash the unsigned chain hash of that event.
- * @param replyEventSeq the highest event that a reply has named; 0 for none. A reply has no hash.
- * @param replyTimeNs the cluster time of that reply. An event with a later time is not the one that it named.
+ * @param replyEventSeq the highest eventSeq in any reply; 0 for none. Replies carry no chain hash.
+ * @param replyTimeNs the cluster time of that reply. If the event with that eventSeq has a later time, it is a
+ *     different event.
  */
 public record SeenHistory(Checkpoint from, long eventSeq, long chainHash, long replyEventSeq, long replyTimeNs)
 {

@@ -79,7 +79,8 @@ public final class BookKeeper
             return false;
         }
 
-        // Lower sequences do not count, so a false one that no feed repeats leads to silence.
+        // Packets below the highest sequence are no sign of life. So a bogus high sequence that no feed repeats ends in
+        // the silence timeout.
         final boolean isSignOfLife = isFromStream && sequence >= highestSequence;
         if (isSignOfLife)
         {
@@ -110,9 +111,9 @@ public final class BookKeeper
     }
 
     /**
-     * Call it when the transport is disconnected, or has had no sign of life for some heartbeats. The books are stale
-     * until the next sign of life. That may be of an earlier session, or have a lower sequence than the packets
-     * after a gap. So one false packet does not keep the books stale.
+     * Call this when the transport is disconnected, or has had no sign of life for some heartbeats. The books are stale
+     * until the next sign of life. That packet is accepted even if it is from an earlier session, or has a lower
+     * sequence than the packets buffered after a gap. So one bogus packet cannot keep the books stale.
      */
     public void onSilence()
     {
@@ -188,7 +189,10 @@ public final class BookKeeper
         setLive(false);
     }
 
-    /** Books that increments or heartbeats have confirmed stay, so that a lagging feed cannot take them back. */
+    /**
+     * Discards sequences that may be bogus. Books that increments or heartbeats have confirmed are kept, so that a
+     * lagging feed cannot roll them back.
+     */
     private void forgetHighestSequence()
     {
         if (appliedSequence > signOfLifeSequence)

@@ -36,7 +36,7 @@ final class SnapshotAssembler
         {
             if (packet.sequence() != older.sequence)
             {
-                // The rest of a snapshot whose start was missed must not evict one that can still be completed.
+                // A snapshot whose first chunk was missed must not evict another snapshot that can still be completed.
                 if (0 != packet.chunkIndex() && UNUSED != older.sequence)
                 {
                     return null;

@@ -84,7 +84,7 @@ public record Instrument(
     private long mantissa(final String field, final BigDecimal value, final BigDecimal step)
     {
         final BigDecimal max = BigDecimal.valueOf(Long.MAX_VALUE, step.scale());
-        // The bounds come first, because the division of a value with a huge exponent would take minutes.
+        // Check the bounds first, because dividing a value with a huge exponent would take minutes.
         if (value.compareTo(step) < 0 || value.compareTo(max) > 0 || 0 != value.remainder(step).signum())
         {
             throw new IllegalArgumentException(field + " in " + symbol + " must be a positive multiple of " +

@@ -20,13 +20,13 @@ import java.util.List;
 /** Keeps copies of the replies that a {@link TradingClient} awaits, and of its account's fills. Not thread-safe. */
 final class ReplyCollector implements ExchangeListener
 {
-    /** A program that never reads its fills must not run out of memory. */
+    /** Bounds the queue of fills, so that a program that never reads them does not run out of memory. */
     static final int MAX_FILLS = 100_000;
 
     final List<ExecutionReportDecoder> fills = new ArrayList<>();
     final List<ExecutionReportDecoder> snapshot = new ArrayList<>();
     final List<RawBalance> balances = new ArrayList<>();
-    /** 0 until it is known, and the fills of all accounts are kept. */
+    /** The account whose fills are kept. It is 0 until the account is known; meanwhile all accounts' fills are kept. */
     long accountId;
     /** Why some fills will never come; null if none is lost. */
     String lostFills;
@@ -73,7 +73,7 @@ final class ReplyCollector implements ExchangeListener
         onLateReport(report);
         if (awaitedId == report.correlationId())
         {
-            // The response begins with the command's own order, and may go on with own orders that it has met.
+            // The response begins with the command's order, and may continue with the account's orders that it matched.
             if (null == order || order.orderId() == report.orderId())
             {
                 order = copy(report);
@@ -124,7 +124,8 @@ final class ReplyCollector implements ExchangeListener
             end(report.correlationId(), Bool.TRUE == report.lastOfCommand());
             for (final BalanceReportDecoder.BalancesDecoder each : report.balances())
             {
-                // A failover can repeat the first parts.
+                // Replace any earlier balance of this asset, because a failover can repeat the first parts of the
+                // report.
                 balances.removeIf((earlier) -> earlier.assetId == each.assetId());
                 balances.add(new RawBalance(each.assetId(), each.available(), each.held()));
             }

@@ -33,7 +33,7 @@ import java.util.function.ToLongFunction;
 public final class TradingClient implements AutoCloseable
 {
     private static final long TIMEOUT_S = 30;
-    /** Late fills are as good as timely ones here, so no call need wait long for a gateway. */
+    /** This client treats late fills like any others, so a call need not wait long for a gateway to replay them. */
     private static final long RECOVERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long MAX_IDLE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -45,7 +45,10 @@ public final class TradingClient implements AutoCloseable
     private long polledNs = System.nanoTime();
     private boolean isClosed;
 
-    /** What this client has added to a request, and removes at the verdict; null or NOW for the caller's own values. */
+    /**
+     * The client order id and request time that this client has added to a request, and removes once the verdict
+     * arrives. They are null and NOW where the caller supplied the value.
+     */
     private record Generated(String id, long timeNs)
     {
         private static final Generated NONE = new Generated(null, ExchangeClient.NOW);
@@ -84,7 +87,8 @@ public final class TradingClient implements AutoCloseable
         {
             if (client.accountIds().isEmpty())
             {
-                // The logon names the accounts before any response, so any command will do.
+                // The logon report, which lists the accounts, precedes any response. So send any command and await its
+                // response.
                 exchange("the logon", (session) -> session.queryAsset(1));
             }
             final List<Long> named = client.accountIds();
@@ -190,7 +194,7 @@ public final class TradingClient implements AutoCloseable
     public List<Order> openOrders()
     {
         final long accountId = accountId();
-        // After a long pause, a snapshot that was asked for earlier may be waiting.
+        // After a long pause an older snapshot may still be queued. This round trip flushes it out first.
         balances();
         replies.snapshotStatus = null;
         client.requestSnapshot(accountId);
@@ -246,7 +250,7 @@ public final class TradingClient implements AutoCloseable
         final long endNs = System.nanoTime() + timeout.toNanos();
         if (System.nanoTime() - polledNs > MAX_IDLE_NS)
         {
-            // The session may be gone. Any response follows the reports that this client has missed.
+            // The session may have timed out. Send any command: missed reports are delivered before its response.
             exchange("the fills", (session) -> session.queryAsset(1));
         }
         do
