@@ -9,12 +9,15 @@ public enum Feature
     /** All orders of a list must fit under the order rate limits, and not only the first. */
     LIST_COUNTS_ALL_ORDERS(3),
 
-    /** The verdict of every command is stored, so that its copies get the same one. */
+    /** The result of every command is stored, so that a resent or duplicate command gets the same result. */
     STORED_VERDICTS(5),
     /** The open quantity of an order that is sized by a quote amount saturates, and does not overflow. */
     SATURATED_LEAVES(5),
 
-    /** A prevented self-trade has an event, and an order keeps the quantity that it lost to them. */
+    /**
+     * A prevented self-trade emits an event, and each order tracks the quantity that it has lost to self-trade
+     * prevention.
+     */
     PREVENTED_MATCHES(6),
     /** Untriggered stops and the orders of a list can be amended. */
     CONTINGENT_AMENDMENTS(6),
@@ -26,7 +29,7 @@ public enum Feature
     OCO_PRICE_CHECK(6),
     /** The hold of a trailing market buy covers its trailing distance. */
     TRAILING_HOLD(6),
-    /** An order's first fill is taken off the counts of the order rate limits. */
+    /** An order stops counting against the order rate limits at its first fill. */
     UNFILLED_ORDER_COUNT(6),
     /** Every trade is compared with the stop prices. Before, only an order's last trade is. */
     STOPS_SEE_EVERY_TRADE(6),
@@ -43,8 +46,8 @@ public enum Feature
     /** An order in a chain has the filled quantity as a field of its own. Before, it also occupies the order's tags. */
     UNTAGGED_CHAINS(8),
     /**
-     * No one key bypasses the second person: corrections need the restore's token, a key that waits moves no money, a
-     * key's requests and permits end with it, and a decline is final.
+     * No single key can bypass approval by a second person. Corrections need the restore's token, a key that awaits
+     * approval cannot move money, a key's requests and permits end when the key does, and a decline is final.
      */
     STRICT_APPROVALS(8),
     /** A restore begins an epoch, and the results of withdrawals can wait for a standby. */
@@ -59,10 +62,13 @@ public enum Feature
     REJECTED_TERMS(8),
     /** One message can carry many commands. */
     BATCHES(8),
-    /** The log names the secret with which a session has logged on, so that a change of it ends the session. */
+    /** The log records which secret a session has logged on with, so that changing the secret ends the session. */
     SECRET_IDS(8),
 
-    /** A leap of cluster time evicts no transfer id, so money moves again once the clocks are corrected. */
+    /**
+     * A forward jump of cluster time evicts no transfer id, so money movements work again once the clocks are
+     * corrected.
+     */
     LEAPS_KEEP_TRANSFERS(9),
     /** A request for a lower feature level is a duplicate. Before, it is rejected. */
     INCLUDED_LEVELS(9),
@@ -72,9 +78,12 @@ public enum Feature
     KNOWN_CHAIN_ROLES(9),
     /** A long list of accounts is packed, so that the log always has room for the id of a session's secret. */
     PACKED_ACCOUNTS(9),
-    /** The id of an order that has traded stays taken for a fixed time after the order's eviction. */
+    /** The client order id of an order that has traded stays reserved for a fixed time after the order's eviction. */
     TRADED_IDS(9),
-    /** A copy without a verdict changes no later order with the same id, and repeats no rejected move. */
+    /**
+     * A resent command without a stored verdict cannot change a later order with the same id, or repeat a rejected
+     * move.
+     */
     LATE_CHANGES(9);
 
     private final int level;

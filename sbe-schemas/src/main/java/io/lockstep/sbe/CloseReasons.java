@@ -3,7 +3,9 @@ package io.lockstep.sbe;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.event.OrderClosedDecoder;
 
-/** The close reasons that release 0.6.0 does not know, and that the fields which it reads therefore replace. */
+/**
+ * Handles the close reasons that release 0.6.0 does not know. The fields which that release reads carry a substitute.
+ */
 public final class CloseReasons
 {
     private CloseReasons()

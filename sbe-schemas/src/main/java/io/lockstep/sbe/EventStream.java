@@ -11,7 +11,10 @@ public final class EventStream
 {
     /** Aeron stream id of the recording, on every node. */
     public static final int STREAM_ID = 500;
-    /** The stream of the short replay in which a sender checks a new leader. Nodes keep places for those. */
+    /**
+     * The stream id of the short replay with which a sender checks a new leader. Nodes reserve capacity for these
+     * replays.
+     */
     public static final int CHECK_STREAM_ID = 502;
     /** Alias in the recorded channel's URI, by which a consumer finds the recording. */
     public static final String ALIAS = "lockstep-events";

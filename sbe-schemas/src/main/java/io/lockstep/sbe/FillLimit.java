@@ -4,7 +4,7 @@ package io.lockstep.sbe;
 public final class FillLimit
 {
     public static final int UNLIMITED = 0;
-    /** For one instrument: it has no limit of its own. */
+    /** For one instrument: removes its own limit, so that the exchange-wide limit applies. */
     public static final int EXCHANGE_WIDE = -1;
     /** The exchange-wide limit that the launcher and the gateway set after a genesis. */
     public static final int OF_NEW_EXCHANGE = 500;

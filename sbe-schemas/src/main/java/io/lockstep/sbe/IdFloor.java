@@ -1,8 +1,9 @@
 package io.lockstep.sbe;
 
 /**
- * The first order id and trade id after a restore. The floor grows with the clock, faster than an exchange can use ids.
- * So it also exceeds the ids that no store has seen, and those of an earlier restore of the same backup.
+ * The first order id and trade id after a restore. This floor grows with the clock, faster than an exchange can use
+ * ids. So it also exceeds lost ids that no store has recorded, and those used after an earlier restore of the same
+ * backup.
  */
 public final class IdFloor
 {

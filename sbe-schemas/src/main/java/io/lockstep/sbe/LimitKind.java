@@ -2,7 +2,10 @@ package io.lockstep.sbe;
 
 import java.util.Arrays;
 
-/** The exchange-wide limits of SetLimit. The admin routes, the audit trail and the corrections derive from the rows. */
+/**
+ * The exchange-wide limits of SetLimit. The admin routes, the audit trail and the corrections are derived from these
+ * constants.
+ */
 public enum LimitKind
 {
     /** With its defaults, a healthy bridge in the compact layout acknowledges an event after about a minute. */

@@ -12,14 +12,14 @@ public final class MessageLimit
 {
     public static final int FEATURE_LEVEL = 9;
     public static final int UNLIMITED = 0;
-    /** For one key: it has no limit of its own. */
+    /** For one key: removes its own limit, so that the limit for all keys applies. */
     public static final int OF_ALL_KEYS = -1;
-    /** The largest ReplaceQuotes then uses less than half a second. */
+    /** The lowest limit. At this rate the largest ReplaceQuotes costs less than half a second of usage. */
     public static final int MIN = 100;
     public static final int MAX = 1_000_000;
     /** The limit that the launcher and the gateway set after a genesis, from the defaults of 0.8 on. */
     public static final int OF_NEW_EXCHANGE = 5_000;
-    /** A key's usage stops here. A lockout thus ends before a client's default reply timeout. */
+    /** The cap on a key's usage. It makes a lockout end before a client's default reply timeout. */
     public static final long MAX_USAGE_NS = 3_000_000_000L;
     /** The valid values, for error messages. */
     public static final String RANGE = MIN + " to " + MAX + ", 0 for no limit, or for one key -1";

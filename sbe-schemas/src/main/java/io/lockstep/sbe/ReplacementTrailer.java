@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Ends the block of the REPLACED report of a new order, and names the order that it has closed. It begins with an empty
- * {@link StatusTrailer}, because a gateway reads that from any longer block.
+ * Ends the block of a new order's REPLACED report, and names the order that was replaced. It begins with an empty
+ * {@link StatusTrailer}, because a gateway parses the extra bytes of any longer block as a StatusTrailer.
  */
 public final class ReplacementTrailer
 {

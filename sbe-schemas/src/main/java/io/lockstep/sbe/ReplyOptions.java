@@ -21,7 +21,7 @@ public final class ReplyOptions
     public static final int OMIT_FILLS = 1;
     /** A report has the exact close reason, and not the nearest that earlier clients know. */
     public static final int EXACT_REASONS = 2;
-    /** Enough for nearly every order, whose sender thus need not wait for the events. */
+    /** Enough to report all fills of nearly every order, so that its sender need not wait for the event stream. */
     public static final int REPORTED_FILLS = 16;
 
     private ReplyOptions()

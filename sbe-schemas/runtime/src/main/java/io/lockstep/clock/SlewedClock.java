@@ -13,7 +13,10 @@ import java.util.function.LongSupplier;
  */
 public final class SlewedClock implements EpochClock
 {
-    /** Shared by the media drivers of this process and their clients. It can be hours off, so it dates nothing. */
+    /**
+     * Shared by the media drivers of this process and their clients. It can be hours off, so never use it for
+     * timestamps.
+     */
     public static final SlewedClock INSTANCE = new SlewedClock(SlewedClock::systemNs, System::nanoTime);
 
     private static final int SLEW = 10;

@@ -124,7 +124,7 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
             hasDriver = true;
             sleep(sleepNs);
             group.borrowedDriver().run();
-            // The driver has signalled what it received, and the next duty cycle polls that.
+            // The driver has signalled this thread for what it received. The next duty cycle polls that data anyway.
             clearSignal();
             return true;
         }

@@ -6,7 +6,10 @@ import org.agrona.concurrent.Agent;
 /** Runs a media driver's duty cycles on an agent's thread, which must have {@linkplain DriverLender borrowed} it. */
 final class DriverBorrower
 {
-    /** A busy driver returns to the agent after this many cycles. Each moves at most one datagram for each stream. */
+    /**
+     * A busy driver returns control to the agent after this many cycles. Each cycle moves at most one datagram per
+     * stream.
+     */
     private static final int MAX_CYCLES = 8;
 
     private final SocketSleeper sleeper;
@@ -49,7 +52,7 @@ final class DriverBorrower
         idleStrategy.sleep(timeoutNs);
     }
 
-    /** The driver's errors are not the agent's. */
+    /** Runs one driver cycle. Its exceptions go to the driver's error handler, and not to the borrowing agent. */
     private int doWork()
     {
         try

@@ -5,11 +5,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides which thread runs a media driver: its own, or an agent's thread that has borrowed it. Exactly one does at a
- * time, and each hand-over publishes the driver's state to the next.
+ * Decides which thread runs a media driver: the driver's own, or an agent's thread that has borrowed it. Exactly one
+ * thread runs it at a time, and each hand-over safely publishes the driver's state to the next thread.
  * <p>
- * Every loan ends after a fixed term. An agent that blocks or dies therefore holds up the network no longer than that,
- * and the driver's thread notices when it is closed.
+ * Every loan ends after a fixed time. An agent that blocks or dies therefore stalls the network for at most that long,
+ * and the driver's own thread notices when the driver is closed.
  */
 final class DriverLender
 {

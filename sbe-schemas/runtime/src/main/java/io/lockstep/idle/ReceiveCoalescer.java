@@ -5,9 +5,10 @@ import org.agrona.concurrent.NanoClock;
 import java.util.function.IntConsumer;
 
 /**
- * Interrupt moderation for one stream. When its datagrams overlap, the driver stops reading their socket for an
- * interval, then hands the consumer the kernel's whole backlog at once. A datagram that overlaps with no other ends the
- * moderation, so a sender with one request in flight never waits. Used by the thread that runs the driver.
+ * Interrupt moderation for one stream. When datagrams overlap, that is, arrive while earlier ones are still being
+ * processed, the driver stops reading their socket for an interval, then hands the consumer the kernel's whole backlog
+ * at once. A datagram that overlaps with no other ends the moderation, so a sender with one request in flight never
+ * waits. Used by the thread that runs the driver.
  */
 final class ReceiveCoalescer
 {

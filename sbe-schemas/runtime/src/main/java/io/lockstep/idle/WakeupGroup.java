@@ -37,7 +37,10 @@ public final class WakeupGroup
      */
     public static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Whether a switch of threads costs more than a second thread gains, so that agents should borrow the driver. */
+    /**
+     * Whether the machine has so few cores that a context switch costs more than a second thread gains. Agents should
+     * then borrow the driver.
+     */
     public static final boolean HAS_FEW_CORES = Runtime.getRuntime().availableProcessors() <= 4;
 
     private static final Map<File, WakeupGroup> RUNNING = new ConcurrentHashMap<>();
@@ -233,7 +236,7 @@ public final class WakeupGroup
         borrower = agent;
     }
 
-    /** The driver would close an interrupted thread's files. */
+    /** An interrupted thread must not run the driver, because its I/O would close the driver's channels. */
     boolean tryBorrowDriver(final AgentIdleStrategy agent)
     {
         return agent == borrower && !Thread.currentThread().isInterrupted() && lender.tryBorrow();

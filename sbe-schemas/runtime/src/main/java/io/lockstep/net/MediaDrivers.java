@@ -19,7 +19,10 @@ public final class MediaDrivers
 {
     private static final int WINDOWS_PER_RECEIVE_BUFFER = 4;
     private static final int WIDE_WINDOW_LENGTH = 1 << 20;
-    /** One window arrives per round trip, so this carries 84 MB/s over 50 ms. */
+    /**
+     * The flow control window for another site. One window arrives per round trip, so this carries 84 MB/s at a round
+     * trip of 50 ms.
+     */
     private static final int DISTANT_WINDOW_LENGTH = 4 << 20;
 
     private MediaDrivers()
@@ -43,8 +46,9 @@ public final class MediaDrivers
     }
 
     /**
-     * Aeron's default equals its flow control window. But the kernel charges a datagram more than its length, and so
-     * drops a part of a full window. This asks for more, as far as the kernel allows, because Aeron warns otherwise.
+     * Returns the socket receive buffer length. Aeron's default equals its flow control window, but the kernel adds
+     * overhead to each datagram, and so would drop part of a full window. This asks for more, but stays within the
+     * kernel's limit, because Aeron warns about a larger request.
      */
     private static int receiveBufferLength(final int windowLength)
     {

@@ -1,2 +1,2 @@
-/** JSON as plain collections. A module that uses it names jackson-core itself. */
+/** JSON as plain collections. A module that uses this package must declare its own dependency on jackson-core. */
 package io.lockstep.json;

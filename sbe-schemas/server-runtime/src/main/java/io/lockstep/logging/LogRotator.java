@@ -19,8 +19,9 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * Rotates the files to which {@code lockstep up} redirects its processes' output. The launcher exits, so the processes
- * do it, also for the stores. A redirected descriptor cannot be reopened, so a file is copied and then truncated.
+ * Rotates the files to which {@code lockstep up} redirects its processes' output. The launcher exits after the start,
+ * so the processes rotate the files themselves, including those of the stores. A redirected descriptor cannot be
+ * reopened, so a file is copied and then truncated.
  */
 public final class LogRotator
 {
@@ -106,7 +107,7 @@ public final class LogRotator
             }
             catch (final IOException ex)
             {
-                // Otherwise each attempt on a full disk would push out an older file.
+                // Delete the partial copy. Otherwise each attempt on a full disk would rotate out one more old file.
                 Files.deleteIfExists(newest);
                 throw ex;
             }

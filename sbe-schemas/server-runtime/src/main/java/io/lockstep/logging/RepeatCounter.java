@@ -23,18 +23,18 @@ final class RepeatCounter
 
     private static final long FIRST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long LONGEST_INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
-    /** After this much silence, an error is news again. */
+    /** An error that has not occurred for this long is logged again as a new one. */
     private static final long FORGET_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_TEXT_LENGTH = 2_000;
     private static final int MAX_CAUSES = 8;
 
-    /** In the order of use, so that a flood of distinct errors does not evict one that repeats. */
+    /** Kept in LRU order, so that a flood of distinct errors does not evict one that repeats. */
     private final Map<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final Consumer<ILoggingEvent> out;
 
     /**
-     * A node's first warning usually begins an election. The JVM would generate a record's own methods at that moment,
-     * on the consensus module's thread, so they are written out.
+     * A node's first warning usually begins an election. The JVM would generate a record's equals and hashCode at that
+     * moment, on the consensus module's thread, so they are written by hand.
      *
      * @param hash covers what {@code text} omits: the end of a long text, the causes and where they were thrown.
      */
@@ -69,7 +69,9 @@ final class RepeatCounter
         this.out = out;
     }
 
-    /** Whether the line may be counted. The audit trail is evidence, so each of its lines stands. */
+    /**
+     * Whether repeats of the line may be replaced by a count. Audit trail lines are evidence, so each one is logged.
+     */
     static boolean isCountable(final ILoggingEvent event)
     {
         return event.getLevel().isGreaterOrEqual(Level.WARN) && !event.getLoggerName().endsWith(".audit");

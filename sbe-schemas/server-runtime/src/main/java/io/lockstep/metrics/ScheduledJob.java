@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A job that exits, and leaves its metrics in a file. A process on the same host serves them with its own. */
+/** A job that exits, and leaves its metrics in a file. A process on the same host serves those metrics with its own. */
 public enum ScheduledJob
 {
     BACKUP,
@@ -39,7 +39,7 @@ public enum ScheduledJob
         }
         catch (final IOException ex)
         {
-            // The missing metrics raise an alert.
+            // The failure is not reported here, because the missing metrics raise an alert.
             return "";
         }
     }

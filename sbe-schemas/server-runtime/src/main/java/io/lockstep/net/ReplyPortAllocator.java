@@ -22,7 +22,10 @@ public final class ReplyPortAllocator implements PortManager
     private final ReplyPorts range;
     private final Set<Integer> fixedPorts;
     private final Map<InetSocketAddress, PortClaim> claims = new HashMap<>();
-    /** Rotates from a random start, because a node may still send to a port that was just freed. */
+    /**
+     * The next port to try. It rotates from a random start, because a node may still send to a port that was just
+     * freed.
+     */
     private int nextIndex;
 
     /** @param fixedPorts are never chosen, since their owners may bind them later. */

@@ -17,7 +17,9 @@ public record ReplyPorts(int first, int last)
 {
     /** Shared by all processes of a host. It lies below Linux's ephemeral ports, which start at 32768. */
     public static final ReplyPorts STANDARD = new ReplyPorts(20_400, 20_463);
-    /** The kernel chooses. This is the default, because a firewall that was set up for 0.6.0 opens only these. */
+    /**
+     * The kernel chooses the port. This is the default, because a firewall set up for 0.6.0 opens only ephemeral ports.
+     */
     public static final ReplyPorts EPHEMERAL = new ReplyPorts(0, 0);
 
     /** With fewer, a single node can run out of ports while it replicates and both peers replicate from it. */
@@ -46,7 +48,10 @@ public record ReplyPorts(int first, int last)
         return ports.first >= MIN_PORT && ports.last <= MAX_PORT && ports.count() >= MIN_COUNT ? ports : null;
     }
 
-    /** Whether the kernel chooses. It does on loopback: no firewall is in the way, and many instances share it. */
+    /**
+     * Whether the kernel chooses the port. It always does on loopback, which has no firewall and is shared by many
+     * instances.
+     */
     public boolean isEphemeralOn(final InetAddress address)
     {
         return equals(EPHEMERAL) || address.isLoopbackAddress();

@@ -23,7 +23,7 @@ public final class StatusServer implements AutoCloseable
 {
     public static final String TEXT = "text/plain";
     public static final String JSON = "application/json";
-    /** The JDK reads a request on these threads, so each client that stalls in its headers takes one. */
+    /** The JDK reads requests on these threads, so each client that stalls while sending its headers blocks one. */
     public static final int THREADS = 8;
 
     private static final long CLOSE_TIMEOUT_S = 5;
@@ -115,7 +115,7 @@ public final class StatusServer implements AutoCloseable
         }
     }
 
-    /** Escapes by hand, because the client's users would inherit a JSON library from this module. */
+    /** Escapes JSON by hand, because a JSON library here would become a dependency of every user of the client. */
     private static String readinessJson(final String reason)
     {
         return null == reason ? "{\"ready\":true}" : reason.codePoints()

@@ -4,7 +4,7 @@ package io.lockstep.preflight;
  * The result of one check.
  *
  * @param topic what was checked, such as {@code names}.
- * @param text one line: the cause, and after a semicolon the cure.
+ * @param text one line: the cause, and after a semicolon the remedy.
  */
 record CheckResult(Level level, String topic, String text)
 {
@@ -14,9 +14,12 @@ record CheckResult(Level level, String topic, String text)
         /** The peer cannot answer, which is no fault of this host. */
         NOT_CHECKED("not checked"),
         WARNING("warning"),
-        /** Fails the command. A process starts anyway, because the fault may pass. */
+        /** Makes the preflight command fail. A process still starts, because the fault may be temporary. */
         FAILED("FAILED"),
-        /** Also stops a start. The service is not restarted then, so the fault must be certain and lasting. */
+        /**
+         * Also keeps the process from starting. The service is not restarted then, so the fault must be certain and
+         * lasting.
+         */
         FATAL("FAILED");
 
         private final String label;

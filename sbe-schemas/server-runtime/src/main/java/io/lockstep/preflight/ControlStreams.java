@@ -42,9 +42,9 @@ final class ControlStreams implements AutoCloseable
     private static final int RESEND_INTERVAL_MS = 20;
 
     private final int sessionId = ThreadLocalRandom.current().nextInt();
-    /** Random, so that what a node still sends to an earlier user of the port is ignored. */
+    /** Random, so that datagrams which a node still sends to an earlier user of the port are ignored. */
     private final int replyStreamId = ThreadLocalRandom.current().nextInt(1 << 16, Integer.MAX_VALUE);
-    /** One datagram each, because a receiver drops a datagram whose first frame it already has. */
+    /** Each request has its own datagram, because a receiver drops a datagram whose first frame it already has. */
     private final List<DatagramPacket> requests = new ArrayList<>();
     private final InetSocketAddress archive;
     private final DatagramSocket receiver;

@@ -15,9 +15,12 @@ import static io.lockstep.preflight.CheckResult.Level.WARNING;
 final class MemoryCheck
 {
     private static final int MIB_SHIFT = 20;
-    /** The three terms of one replay or log, and the driver's own files. */
+    /** The least free shared memory: the three term buffers of one replay or log, plus the driver's own files. */
     private static final long MIN_FREE_MIB = 56;
-    /** A node needs a quarter of its size for the driver's files, its log, its events, its reserve and a replay. */
+    /**
+     * The ratio of a role's recommended shared memory to the free amount it needs. A node needs a quarter of the
+     * recommended size for the driver's files, its log, its events, its reserve and a replay.
+     */
     private static final long WANTED_PER_FREE = 4;
     /** What a process needs besides its heap. */
     private static final long OFF_HEAP_MIB = 512;
@@ -67,7 +70,10 @@ final class MemoryCheck
             "enlarge it");
     }
 
-    /** A node only reserves its maximum heap, and checks the memory against its state instead. */
+    /**
+     * Checks that the maximum heap fits the machine. A node is exempt: it only reserves its maximum heap, and compares
+     * the memory with the size of its state instead.
+     */
     static CheckResult heap(final ProcessPlan.Role role, final long heapMib, final long machineMib)
     {
         final String state = "the heap may grow to " + heapMib + " MiB, and the machine has " + machineMib;

@@ -69,7 +69,7 @@ final class NodeCheck
             findings.add(NOT_CHECKED.of(NameCheck.TOPIC, host + " does not resolve here; add it to DNS or /etc/hosts"));
             return;
         }
-        // The status comes first: a node that is ready before the probe has no excuse for silence.
+        // Query the status first: only a node that was ready before the probe must answer it.
         final StatusProbe status = StatusProbe.ask(node.status(), timeoutMs);
         isReady = null != status && status.isReady();
         final InetSocketAddress archive = new InetSocketAddress(address, node.archive().port());
@@ -94,7 +94,9 @@ final class NodeCheck
         findings.add(clock(node, status, plan.host()));
     }
 
-    /** Ask this after a probe that was not answered: a node that starts or stops is as silent as a firewall. */
+    /**
+     * Call this after an unanswered probe, because a node that is starting or stopping looks the same as a firewall.
+     */
     private boolean hasStayedReady()
     {
         final StatusProbe status = isReady ? StatusProbe.ask(node.status(), timeoutMs) : null;

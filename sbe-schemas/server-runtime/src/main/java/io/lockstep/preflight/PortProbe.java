@@ -40,7 +40,7 @@ final class PortProbe
             socket.setSoTimeout(RESEND_INTERVAL_MS);
             do
             {
-                // A receiver asks only once for each session.
+                // Use a new session id each time, because a receiver asks for a setup frame only once per session.
                 padding.sessionId(ThreadLocalRandom.current().nextInt());
                 socket.send(new DatagramPacket(bytes, bytes.length, target));
                 if (receivesFrom(socket, target))

@@ -27,7 +27,10 @@ import static io.lockstep.preflight.CheckResult.Level.WARNING;
 /** Runs the checks for one process: all at once for an operator, or beside the process as it starts. */
 public final class Preflight
 {
-    /** One word with its file, so that it passes through the package's {@code bin/run} like a file name. */
+    /**
+     * The option and its file form one argument, so that it passes through the package's {@code bin/run} like a file
+     * name.
+     */
     public static final String OPTION = "--preflight=";
     public static final int EXIT_FAILED = 2;
 
@@ -159,7 +162,7 @@ public final class Preflight
                 info.accept("preflight: ok: all checks with " + node.archive() + " have passed");
                 return;
             }
-            // A finding must repeat, because a busy or restarting node can miss one probe.
+            // Report a finding only if it occurs twice in a row, because a busy or restarting node can miss one probe.
             open.stream().filter(previous::contains).filter(logged::add).forEach((finding) ->
                 (finding.isAtLeast(WARNING) ? warning : info).accept("preflight: " + finding));
             previous = open;

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Who leads, judging by one poll of the nodes. A node's own claim proves nothing: a leader that was deposed, or that a
- * restore left out, keeps its role until the leader timeout. Its term may even be the highest.
+ * The current leader, judging by one poll of the nodes. A node's own claim proves nothing: a leader that was deposed,
+ * or that a restore left out, keeps its role until the leader timeout. Its term may even be the highest.
  *
  * @param claimants the leader that a majority follows; otherwise all that claim to lead, the latest term first.
  * @param isConfirmed whether a majority follows the only claimant, and that node is ready.
@@ -49,7 +49,7 @@ public record Leadership<T>(List<T> claimants, boolean isConfirmed)
         return isConfirmed ? likeliest() : Optional.empty();
     }
 
-    /** For decisions that a stale leader cannot spoil. */
+    /** The most likely leader, even if it is unconfirmed. Use it only where picking a stale leader does no harm. */
     public Optional<T> likeliest()
     {
         return claimants.stream().findFirst();

@@ -31,7 +31,10 @@ public record RaftStatus(
             Objects.toString(page.get("restoreId"), null));
     }
 
-    /** Terms do not identify a leader, because a restored or a wiped cluster uses them again. */
+    /**
+     * Whether this node follows that leader. Equal terms are not enough, because a restored or wiped cluster reuses
+     * terms.
+     */
     public boolean follows(final RaftStatus leader)
     {
         return isJoined && !isLeader && (termId < 0 || termId == leader.termId) &&

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Marks an empty data folder as that of a new exchange, so that its node may create a cluster although
- * {@code start.creates.cluster} is false. A setting would outlive a lost disk, but this file is lost with it.
+ * Marks an empty data folder as that of a new exchange, so that its node may create a cluster although {@code
+ * start.creates.cluster} is false. It is a file and not a setting, so that the permission is lost with the disk.
  */
 public final class CreationMarker
 {

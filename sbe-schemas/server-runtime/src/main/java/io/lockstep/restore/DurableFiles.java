@@ -84,7 +84,7 @@ public final class DurableFiles
     {
         return UncheckedIo.get(() ->
         {
-            // A remnant could have a wider mode, or be a link.
+            // Delete any leftover file: it could have wider permissions, or be a symbolic link.
             Files.deleteIfExists(path);
             try (OutputStream out = Channels.newOutputStream(Files.newByteChannel(
                 path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)))

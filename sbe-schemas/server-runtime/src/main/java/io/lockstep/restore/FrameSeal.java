@@ -16,7 +16,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 public final class FrameSeal
 {
-    /** Both are odd, so a change within one word always changes the seal. */
+    /** Both multipliers are odd, so a change within one word always changes the seal. */
     private static final long PRIME_1 = 0x9E37_79B1_85EB_CA87L;
     private static final long PRIME_2 = 0xC2B2_AE3D_27D4_EB4FL;
 

@@ -16,9 +16,9 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * A copy of a backup in which the exchange is closed, and from which all nodes start. It lists its files' checksums,
- * because it travels between machines. The list also tells it from a backup of a restored exchange, which has a
- * manifest too but is open.
+ * A copy of a backup in which the exchange is closed, and from which all nodes start. It has a list of its files'
+ * checksums, because it is copied between machines. That list also distinguishes it from a backup of a restored
+ * exchange, which has a manifest too but is open.
  */
 public record PreparedBackup(Path folder, RestoreManifest manifest)
 {

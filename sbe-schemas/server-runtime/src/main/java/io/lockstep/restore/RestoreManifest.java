@@ -88,7 +88,7 @@ public record RestoreManifest(
         properties.setProperty(ID_FLOOR, Long.toString(idFloor));
         final StringWriter text = new StringWriter();
         UncheckedIo.run(() -> properties.store(text, null));
-        // Without the line that has the current time, every node's copy is the same.
+        // Strip the timestamp comment, so that every node's copy is identical.
         return text.toString().replaceFirst("^#.*\\R", "");
     }
 

@@ -12,7 +12,9 @@ public enum Defaults
 
     /** The configuration key. Release 0.7.0 rejects it as unknown. */
     public static final String KEY = "defaults";
-    /** What a new set-up gets unless it names a release. It never changes, because released scripts rely on it. */
+    /**
+     * The defaults of a new set-up that names no release. This must never change, because released scripts rely on it.
+     */
     public static final Defaults IMPLIED = V0_7;
     public static final Defaults LATEST = V0_8;
     public static final Rule<Defaults> RULE = Rule.of(
@@ -38,7 +40,10 @@ public enum Defaults
         return compareTo(change.since()) >= 0;
     }
 
-    /** The level of a new exchange. Programs for 0.6.0 could notice level 8, but those for 0.7.0 no later one. */
+    /**
+     * The feature level of a new exchange. The older defaults cap it, because programs written for 0.6.0 could notice
+     * level 8. Programs written for 0.7.0 cannot notice a later level.
+     */
     public int featureLevel(final int latestLevel)
     {
         return has(ChangedDefault.FEATURE_LEVEL) ?

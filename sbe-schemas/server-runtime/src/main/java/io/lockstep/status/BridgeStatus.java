@@ -63,7 +63,8 @@ public record BridgeStatus(Map<String, Object> fields)
             Arrays.stream(State.values()).filter((state) -> state.name().equals(stage.get("state"))).findFirst()
                 .orElse(State.UNKNOWN),
             eventSeq,
-            // An earlier release does not name the event. It writes all events before it, so only the next can be it.
+            // An earlier release does not report the halting event. It writes all events before that one, so assume the
+            // next event.
             Json.number(stage.getOrDefault("haltedEventSeq", eventSeq + 1)),
             Objects.toString(stage.get("error"), ""));
     }

@@ -143,7 +143,10 @@ public record NodeStatus(Map<String, Object> fields)
             Optional.ofNullable(fields.getOrDefault("restoreId", "")).map(Objects::toString) : Optional.empty();
     }
 
-    /** Whether the node's release serves its chain hashes by log position. The field came with that page. */
+    /**
+     * Whether the node's release serves its chain hashes by log position. The status field {@code catchingUp} was added
+     * in the same release.
+     */
     public boolean servesCheckpoints()
     {
         return fields.containsKey("catchingUp");

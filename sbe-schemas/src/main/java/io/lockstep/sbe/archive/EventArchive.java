@@ -66,13 +66,14 @@ public record EventArchive(Path dir)
     public EventFile read(final EventFileName name) throws IOException
     {
         final Path path = path(name);
-        // The size is the open file's, because a writer of the other format may replace it meanwhile.
+        // Take the size from the open file, because a writer of the other format may replace the file meanwhile.
         try (SeekableByteChannel channel = Files.newByteChannel(path))
         {
             final InputStream in = Channels.newInputStream(channel);
             final byte[] bytes = new byte[(int)Math.min(channel.size(), EventFile.MAX_LENGTH)];
             int length = 0;
-            // The JDK copies through a direct buffer as large as the request, and keeps it for the thread's life.
+            // Read in chunks: the JDK copies through a direct buffer as large as the request, and keeps it for the
+            // thread's life.
             for (int count = 1; count > 0; length += count)
             {
                 count = in.readNBytes(bytes, length, Math.min(CHUNK_LENGTH, bytes.length - length));
@@ -119,7 +120,7 @@ public record EventArchive(Path dir)
                 out.write(bytes.array(), 0, bytes.limit());
                 out.getFD().sync();
             }
-            // A writer that wins the race after this check has written the same events.
+            // This check may race, which is harmless: the other writer has written the same events.
             if (!Files.exists(path))
             {
                 Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);

@@ -50,7 +50,10 @@ public final class EventFile
 
     static final int MIN_EVENT_LENGTH =
         MessageHeaderDecoder.ENCODED_LENGTH + EventHeaderDecoder.ENCODED_LENGTH + EventChain.HASH_LENGTH;
-    /** An event takes less room in a file than its frame takes in the term. */
+    /**
+     * The maximum file length. An event takes less room in a file than its frame does in the term, so a term's length
+     * is a bound.
+     */
     static final int MAX_LENGTH = HEADER_LENGTH + EventStream.TERM_LENGTH + EventStream.MTU_LENGTH + DIGEST_LENGTH;
 
     private final UnsafeBuffer buffer;
@@ -164,7 +167,7 @@ public final class EventFile
             final boolean isFirst = expectedSeq == name.firstSeq();
             final long previous = 1 == expectedSeq ? buffer.getLong(offset + CHAIN_ID_OFFSET, LITTLE_ENDIAN) : hash;
             hash = hashOf(buffer, offset, length);
-            // The previous file proves the first event of this one.
+            // The hash chain of a file's first event is verified with the previous file, which ends with that event.
             if (isFirst && hash != name.firstHash() ||
                 (!isFirst || 1 == expectedSeq) && hash != EventChain.next(previous, buffer, offset, length))
             {

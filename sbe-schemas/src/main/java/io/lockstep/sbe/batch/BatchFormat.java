@@ -34,7 +34,10 @@ public final class BatchFormat
     static final int PACKED_HEADER_LENGTH = Short.BYTES + Byte.BYTES;
     /** One control byte describes two words. */
     static final int PAIR_LENGTH = 2 * Long.BYTES;
-    /** The buffer of unpacked messages ends with zeros, which are the reference of a message that has none. */
+    /**
+     * The buffer of unpacked messages ends with zeros. They serve as the reference for a message that has no earlier
+     * one.
+     */
     static final int ZEROS_OFFSET = MAX_UNPACKED_LENGTH;
     static final int UNPACKED_CAPACITY = ZEROS_OFFSET + MAX_MESSAGE_LENGTH;
 

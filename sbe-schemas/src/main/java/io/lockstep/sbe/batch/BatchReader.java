@@ -130,7 +130,7 @@ public final class BatchReader
     private boolean unpack(
         final int data, final int limit, final int message, final int reference, final int paddedLength)
     {
-        // With these and the test of the limit below, no word lies outside its buffer.
+        // These checks, with the limit test in the loop, keep the unchecked word accesses inside their buffers.
         Objects.checkFromIndexSize(message, paddedLength, MAX_UNPACKED_LENGTH);
         Objects.checkFromIndexSize(reference, paddedLength, UNPACKED_CAPACITY);
         Objects.checkIndex(limit + PAIR_LENGTH, encoded.capacity());
@@ -167,7 +167,7 @@ public final class BatchReader
 
     private static long difference(final long at, final int length)
     {
-        // Two shifts, because one by 64 bits would shift by none.
+        // Shift twice, because Java treats a shift by 64 bits as a shift by 0.
         return Long.rotateRight(getWord(at) & ~(-1L << 4 * length << 4 * length), 1);
     }
 

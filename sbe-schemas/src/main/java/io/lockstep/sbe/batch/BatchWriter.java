@@ -26,7 +26,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 /** Gathers messages into a CommandBatch or a ReplyBatch. Allocation-free, not thread-safe. */
 public final class BatchWriter
 {
-    /** How far back a reference is sought. Messages of one type have one length. */
+    /** How many messages back to search for a reference message. Messages of the same type have the same length. */
     private static final int MAX_DISTANCE = 8;
 
     /** A message is packed before it is known to fit, so there is room for one beyond the limit. */
@@ -127,7 +127,8 @@ public final class BatchWriter
                 putWord(at++, 0);
                 continue;
             }
-            // The rotation makes the sign bit cheap, in which a null differs from a small value.
+            // Rotate the sign bit to the bottom. SBE's null differs from a small value in that bit, and then packs into
+            // few bytes.
             final long first = Long.rotateLeft(firstXor, 1);
             final long second = Long.rotateLeft(secondXor, 1);
             final long firstLength = significantBytes(first);

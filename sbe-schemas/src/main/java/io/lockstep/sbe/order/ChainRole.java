@@ -5,13 +5,13 @@ public enum ChainRole
 {
     /** The order is open, or has closed below feature level 9. */
     UNKNOWN,
-    /** The order's id is also the id of a chain that has continued. */
+    /** The order started a chain that a later order has continued, so its id is also the chain's id. */
     FIRST,
     /** The order has continued a chain that had no fill. */
     LATER,
-    /** The order is of no chain. */
+    /** The order belongs to no chain. */
     NONE,
-    /** The order has continued a chain that had fills, so its own are not all of them. */
+    /** The order has continued a chain that already had fills, so its own fills are only a part of the chain's. */
     AFTER_FILLS;
 
     private static final ChainRole[] BY_CODE = values();
@@ -22,7 +22,10 @@ public enum ChainRole
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : UNKNOWN;
     }
 
-    /** The role of a closed order with these fields, unless a chain has continued it as its first. */
+    /**
+     * Returns the role of a closed order with these fields. It never returns {@link #FIRST}, which the fields do not
+     * show.
+     */
     public static ChainRole of(final OrderFieldValues fields)
     {
         if (fields.get(OrderField.CHAIN_FILLED_QUANTITY) > 0)

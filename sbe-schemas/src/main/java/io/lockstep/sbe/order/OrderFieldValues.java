@@ -154,7 +154,8 @@ public final class OrderFieldValues
     /** Adds the chain's filled quantity, if it is absent and the tags state it. */
     public OrderFieldValues addImpliedChain()
     {
-        // All negative quantities act alike. A null one must not make the field absent, or it would escape the check.
+        // All negative quantities are equivalent, so clamp them to -1. SBE's null would make the field absent, and so
+        // skip the check of the filled quantity.
         return CHAIN_STRATEGY_TYPE != get(STRATEGY_TYPE) || has(CHAIN_FILLED_QUANTITY) ?
             this : set(CHAIN_FILLED_QUANTITY, Math.max(-1, get(STRATEGY_ID)));
     }

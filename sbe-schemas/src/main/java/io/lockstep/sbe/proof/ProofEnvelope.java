@@ -13,7 +13,10 @@ public final class ProofEnvelope
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ProvenCommandDecoder envelope = new ProvenCommandDecoder();
 
-    /** Returns false if the message has no envelope. The tag does not cover the header, so only one is valid. */
+    /**
+     * Returns false if the message has no envelope. The authentication tag does not cover the SBE header, so only one
+     * exact header is accepted.
+     */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < LENGTH)

@@ -10,7 +10,9 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** The secret that the preparation of a restore makes. It frees the corrections from the second person. */
+/**
+ * The secret that is generated when a restore is prepared. It exempts the corrections from approval by a second person.
+ */
 public record RestoreToken(long high, long low)
 {
     /** Its name in a prepared backup, and in the bridge's {@code loss.dir}. */
@@ -50,7 +52,10 @@ public record RestoreToken(long high, long low)
         return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
     }
 
-    /** The core keeps only this, because gateways and bridges can read its snapshots. It is never 0. */
+    /**
+     * The core stores only this digest of the token, because gateways and bridges can read its snapshots. It is never
+     * 0.
+     */
     public long digest()
     {
         final byte[] key = ByteBuffer.allocate(SessionKey.LENGTH).putLong(high).putLong(low).array();

@@ -44,7 +44,8 @@ public final class SessionKey
         command.boundsCheck(offset, length);
         final byte[] array = command.byteArray();
         final long start = command.addressOffset() + offset;
-        // Every pass has the same rounds, so they are written once, are unrolled, and stay in registers.
+        // One loop handles all words, because each gets the same rounds. The rounds are thus written once and unrolled,
+        // and the state stays in registers.
         for (int i = -PREFIX_WORDS; i <= lastWord + FINALISATION_WORDS; i++)
         {
             long word = 0;
