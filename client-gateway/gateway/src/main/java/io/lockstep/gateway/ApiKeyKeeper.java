@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Sets up a gateway's API keys, and runs their background work: the migration of the key file, the genesis that must
- * precede it, and the end of account streams and FIX sessions once the gateway may have missed a revocation.
+ * Sets up a gateway's API keys, and runs their background tasks. These send the genesis, then migrate the key file to
+ * the cluster, and close account streams and FIX sessions once the gateway may have missed a revocation.
  */
 final class ApiKeyKeeper implements AutoCloseable
 {
@@ -64,7 +64,7 @@ final class ApiKeyKeeper implements AutoCloseable
     static ApiKeyStore newStore(
         final GatewayConfiguration configuration, final ApiKeyFile file, final KeyReplica replica) throws IOException
     {
-        // It names the fault of an invalid file.
+        // Called only to validate the key file: its exception says what is wrong with an invalid one.
         PrincipalKey.read(configuration.keyFile());
         final byte[] principalSecret = Base64.getDecoder().decode(KeyLine.read(configuration.keyFile()).secret());
         final ApiKeyStore store = new ApiKeyStore(

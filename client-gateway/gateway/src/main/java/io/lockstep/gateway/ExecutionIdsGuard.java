@@ -15,9 +15,10 @@ import java.util.Locale;
 import java.util.Properties;
 
 /**
- * Remembers a gateway's scheme of execution ids beside its model, and rejects a start that would renumber the reports
- * that customers have stored as a side effect of the key {@code defaults}. Any other switch is only logged: it is
- * deliberate, because the launcher keeps the scheme of an exchange that has run, and release 0.7.0 allowed it.
+ * Stores a gateway's execution id scheme next to its model file. It rejects a start in which the configuration key
+ * {@code defaults} would change the scheme as a side effect, because that renumbers the reports that customers have
+ * stored. Any other change of scheme is only logged. Such a change is deliberate, because the launcher keeps the scheme
+ * of an exchange that has run, and release 0.7.0 allowed it.
  */
 final class ExecutionIdsGuard
 {
@@ -57,7 +58,9 @@ final class ExecutionIdsGuard
         remember(file, KEY + "=" + now + "\n" + (null == defaults ? "" : Defaults.KEY + "=" + defaults + "\n"));
     }
 
-    /** A gateway also serves if it cannot save its model. */
+    /**
+     * A failed write is only logged, because a gateway must also serve when it cannot write to its model's directory.
+     */
     private static void remember(final Path file, final String text)
     {
         try

@@ -20,10 +20,11 @@ import java.util.regex.Pattern;
 /**
  * The settings of the FIX listeners.
  *
- * @param ports of the kinds that are served; empty if FIX is off.
+ * @param ports the port of each session kind that is served; empty if FIX is off.
  * @param certificateFile null without TLS.
- * @param keepsOrderId whether a chain has one OrderID. The other APIs then take it for the chain's latest order, also
- *     on a gateway without a FIX port, because another gateway may have one.
+ * @param keepsOrderId whether all orders of a cancel-replace chain share one OrderID. The other APIs then resolve that
+ *     id to the chain's latest order. This also applies on a gateway without a FIX port, because another gateway may
+ *     have one.
  */
 record FixConfiguration(
     String hosts,
@@ -110,7 +111,8 @@ record FixConfiguration(
                     values.getInt(maxSessions), values.getInt(reservedSessions), values.getInt(maxSessionsPerAccount),
                     values.get(maxMessages), maxBodyBytes, values.getInt(maxPendingBytes)),
                 "reject".equals(values.get(contradictions)), values.get(keepsOrderId), values.get(sharesLogons));
-            // Refusing the Logon would be too late: the client has sent its password by then.
+            // Require TLS at start-up. Rejecting a plaintext Logon would be too late, because it has already exposed
+            // the password.
             if (!served.isEmpty() && null == configuration.certificateFile() &&
                 !Arrays.stream(configuration.hosts().split(",")).allMatch(Keys::isLoopback))
             {

@@ -403,7 +403,10 @@ public final class GatewayConfiguration
             .avoiding(fix.ports().values().stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /** @param withApiKeys false at a start, which reads that file anyway. */
+    /**
+     * @param withApiKeys whether the plan also validates the API key file. False at start-up, which reads that file
+     *     anyway.
+     */
     ProcessPlan plan(final boolean withApiKeys)
     {
         final List<ProcessPlan.KeyFile> keys = new ArrayList<>();
@@ -466,7 +469,10 @@ public final class GatewayConfiguration
         return values.get(API_KEYS_FILE);
     }
 
-    /** Null for none. A container's start script sets the property, so that released configurations need no edit. */
+    /**
+     * The source of the key file, or null for none. A container's start script sets the system property, so that
+     * configuration files from earlier releases need no edit.
+     */
     Path apiKeysSourceFile()
     {
         final String secret = System.getProperty("lockstep.api.keys.secret");

@@ -70,7 +70,7 @@ public final class GatewayRoutes
     {
     }
 
-    /** Creates the gate of a gateway that knows no feed. */
+    /** Creates the request filter for a gateway that has no order-by-order feed configured. */
     public static ApiRequestFilter create(
         final AsyncClusterClient port,
         final ApiKeyStore keys,
@@ -87,7 +87,7 @@ public final class GatewayRoutes
     }
 
     /**
-     * Creates the gate that dispatches to all routes.
+     * Creates the request filter that dispatches to all routes.
      *
      * @param fileExecutor runs blocking file operations.
      * @param venue the market identifier code for the transparency routes.

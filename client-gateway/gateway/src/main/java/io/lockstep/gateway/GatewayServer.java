@@ -250,7 +250,7 @@ public final class GatewayServer implements AutoCloseable
     public void close()
     {
         server.stopListening();
-        // While the cluster can still be reached, because a session may cancel its orders as it ends.
+        // Close the FIX sessions while the cluster is still reachable, because a closing session may cancel its orders.
         fixSessions.close();
         apiKeys.close();
         replays.close();
@@ -329,7 +329,7 @@ public final class GatewayServer implements AutoCloseable
             signalled.await();
             if (gateway.startFailure().isDone())
             {
-                // The hook would turn the exit code into 0.
+                // Remove the shutdown hook, because it would exit with code 0 although the start has failed.
                 Runtime.getRuntime().removeShutdownHook(hook);
                 throw gateway.startFailure().join();
             }

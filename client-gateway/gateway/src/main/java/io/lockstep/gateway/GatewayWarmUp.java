@@ -69,7 +69,10 @@ public final class GatewayWarmUp implements AsyncClusterClient
     private static final int MAX_BODY_BYTES = 1_024;
     private static final int MAX_PENDING_BYTES = 65_536;
     private static final int CONNECTIONS = 3;
-    /** Of so many orders, one goes over FIX and one over WebSocket. They share most of their code with HTTP. */
+    /**
+     * In each round of this many orders, one goes over FIX and one over WebSocket. That is enough, because both share
+     * most of their code with HTTP.
+     */
     private static final int ROUND = 5;
     private static final String SECRET = "known to all";
     private static final String HTTP_OK = "HTTP/1.1 200 ";
@@ -156,7 +159,7 @@ public final class GatewayWarmUp implements AsyncClusterClient
         return rehearsal.answeredOk;
     }
 
-    /** Sorted by name, as a WebSocket request is signed. */
+    /** Returns the parameters of a new order, sorted by name because a WebSocket request is signed in that order. */
     private static String placement(final String id)
     {
         return "newClientOrderId=" + id + "&price=50000.00&quantity=0.010000&side=BUY&symbol=BTCUSDT" +

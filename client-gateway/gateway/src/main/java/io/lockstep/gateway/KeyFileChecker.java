@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The preflight check that finds API keys in doubt, while the gateway of an earlier release still serves. It takes
- * the decisions of a start, and writes nothing. Stateless.
+ * The preflight check for API keys that are in doubt and would need an operator. It runs while the gateway of an
+ * earlier release still serves, and makes the same decisions as a start-up without writing anything. Stateless.
  */
 final class KeyFileChecker
 {

@@ -318,7 +318,10 @@ public final class AuditChanges
             fields.put("event", event);
         }
 
-        /** For an appended field, which a released event lacks. */
+        /**
+         * Adds a field only if it is positive. This is for a field that was appended to the schema, which events of
+         * earlier releases lack.
+         */
         private Change withPositive(final String name, final long value)
         {
             return value > 0 ? with(name, value) : this;

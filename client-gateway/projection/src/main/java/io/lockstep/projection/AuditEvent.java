@@ -22,8 +22,9 @@ public record AuditEvent(long eventSeq, long commandSeq, long timeNs, long accou
     public static final long NO_ACCOUNT = 0;
 
     /**
-     * Whether an event belongs to the trail. It depends on that event alone, so that a store can resume anywhere. A
-     * reject or a cancel that follows another event of its command may be an attributed one; the reader drops the rest.
+     * Whether an event belongs to the audit trail. This depends on the event alone, so that a store can resume at any
+     * event. A reject or a cancel that is not the first event of its command is included, because it may belong to an
+     * attributed command. The trail's reader drops those that do not.
      */
     public static boolean isAudited(final EventView view)
     {
@@ -37,7 +38,8 @@ public record AuditEvent(long eventSeq, long commandSeq, long timeNs, long accou
             case ASSET_CREATED, INSTRUMENT_CREATED, ACCOUNT_CREATED, BALANCE_CHANGED, ACCOUNT_CHANGED,
                 INSTRUMENT_STATUS_CHANGED, INSTRUMENT_UPDATED, FEES_CHANGED, ORDER_RATES_CHANGED, CLOSURE_CHANGED,
                 APPROVAL_RULE_CHANGED, APPROVAL_CHANGED, ORDER_LIMITS_CHANGED, API_KEY_CHANGED, API_KEY_REVOKED -> true;
-            // A trader renews its dead man's switch every few seconds, which would bury the trail.
+            // Skip a trader's renewals of the dead man's switch. They come every few seconds, and would flood the
+            // trail.
             case COMMAND_ATTRIBUTED -> CancelAllAfterDecoder.TEMPLATE_ID != view.attribution().refTemplateId() ||
                 0 != view.attribution().requestedBy(0);
         };
@@ -59,7 +61,7 @@ public record AuditEvent(long eventSeq, long commandSeq, long timeNs, long accou
     /** The account that an audited event concerns, or {@link #NO_ACCOUNT}. */
     public static long accountOf(final EventView view)
     {
-        // The null value of an optional id is negative.
+        // An absent optional id has a negative SBE null value, which is mapped to NO_ACCOUNT.
         return Math.max(NO_ACCOUNT, switch (view.type())
         {
             case COMMAND_ATTRIBUTED -> view.attribution().accountId();

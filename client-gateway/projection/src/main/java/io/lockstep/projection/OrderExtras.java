@@ -9,8 +9,8 @@ import io.lockstep.sbe.order.OrderFieldsCodec;
 /**
  * The fields that few orders have. Absent longs are {@link OrderInfo#NONE}.
  *
- * @param strategyId with {@code packed}, the short form of {@link #fields}, which takes 80 bytes less than they do.
- * @param whole the optional fields, or null if the short form has them.
+ * @param strategyId together with {@code packed}, a compact form of {@link #fields} that takes 80 bytes less.
+ * @param whole the optional fields in full, or null if the compact form holds them.
  * @param decrementedQuantity the quantity by which self-trade prevention has reduced the order, or 0.
  * @param preventedMatchId the eventSeq of the latest prevented match that took quantity from the order.
  * @param isClosedWhilePending whether the order was pending, and closed because its working order closed unfilled.
@@ -46,7 +46,10 @@ public record OrderExtras(
         return null != whole ? whole : new OrderFieldValues().unpack(strategyId, packed);
     }
 
-    /** The fields as the APIs show them. An order of a chain without a chain order id has the reserved tags. */
+    /**
+     * The fields as the APIs show them. An order that belongs to a chain but has no chain order id shows the reserved
+     * strategy tags.
+     */
     public OrderFieldValues shownFields()
     {
         final OrderFieldValues fields = fields();

@@ -91,7 +91,10 @@ public interface OrderInfo
         return NONE == quantity() ? NONE : quantity() + extras().decrementedQuantity();
     }
 
-    /** The quantity that the order has lost to self-trade prevention; by quote quantity, only to DECREMENT. */
+    /**
+     * The quantity that the order has lost to self-trade prevention. For an order by quote quantity, only DECREMENT
+     * counts.
+     */
     default long preventedQuantity()
     {
         final boolean isExpired = CloseReason.SELF_TRADE == closeReason() && NONE != quantity();

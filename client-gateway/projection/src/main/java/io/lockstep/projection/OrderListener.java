@@ -18,7 +18,10 @@ public interface OrderListener
     /** The order has left the projection. Called once, before the change or fill that closed it. */
     void onClosed(OrderView order);
 
-    /** A taker that its last fill has closed got its close reason, in the event that releases the rest of its hold. */
+    /**
+     * Called when a taker that was already closed by its last fill gets its close reason. That happens in the event
+     * that releases the rest of its hold.
+     */
     default void onReleased(final OrderView order)
     {
     }

@@ -150,7 +150,10 @@ public final class OrderProjection implements EventListener
         }
     }
 
-    /** Whether DECREMENT takes the maker's lost quantity from a taker by quote quantity, which gets no OrderReduced. */
+    /**
+     * Whether DECREMENT reduces a taker by quote quantity by the quantity that the maker lost. Such a taker gets no
+     * OrderReduced event.
+     */
     public static boolean isQuoteDecrement(final SelfTradePreventedDecoder event)
     {
         return SelfTradePrevention.DECREMENT == event.selfTradePrevention() &&
@@ -367,7 +370,8 @@ public final class OrderProjection implements EventListener
 
     private void end(final OrderView order, final long displayedBefore, final EventHeaderDecoder header)
     {
-        // A replacement's trades may pull another account's quotes, which must not get its id.
+        // A replacement's trades may trigger maker protection, which cancels another account's quotes. Those must not
+        // get this cancel's id.
         if (OrderStatus.CANCELED == order.status() && cancelEventSeq == commandOf(header) &&
             CloseReason.MAKER_PROTECTION != order.closeReason())
         {
@@ -375,7 +379,8 @@ public final class OrderProjection implements EventListener
         }
         update(order, displayedBefore, header);
         listener.onChanged(order, OrderStatus.FILLED == order.status() ? OrderChange.COMPLETED : OrderChange.ENDED);
-        // FIX knows the order by the id of the replacement that has ended its chain.
+        // Keep the cancel id of an order that was reduced to filled, because FIX identifies it by the id of the replace
+        // request that ended its chain.
         order.cancelledByStaff(false).cancelClientOrderId(
             CloseReason.REDUCED_TO_FILLED == order.closeReason() ? order.cancelClientOrderId() : "");
     }

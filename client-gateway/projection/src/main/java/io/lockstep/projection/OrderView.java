@@ -106,7 +106,7 @@ public final class OrderView implements OrderInfo
         rareTerms(terms.quoteQuantity(), terms.stopPrice(), terms.displayQuantity(), terms.expireTimeNs());
     }
 
-    /** Nearly every order comes this way, so it allocates only what the order keeps. */
+    /** Nearly every order is created by this constructor, so it allocates no temporary objects. */
     OrderView(final OrderAcceptedDecoder event)
     {
         orderId = event.orderId();
@@ -379,8 +379,9 @@ public final class OrderView implements OrderInfo
         cumQuoteAmount = isBuyer ? trade.buyerCumQuoteAmount() : trade.sellerCumQuoteAmount();
         leavesQuantity = isBuyer ? trade.buyerLeavesQuantity() : trade.sellerLeavesQuantity();
         displayedQuantity = isMaker ? displayedAfter(trade.quantity()) : nextDisplayed();
-        // In older events, the leaves quantity of an order by quote quantity may have overflowed, even to 0. The order
-        // is still open if its remaining budget covers another fill of this size. No such order was decremented.
+        // In older events, the leaves quantity of an order by quote quantity may have overflowed, even to 0. Such an
+        // order is still open if its remaining budget covers another fill of this size. Orders in those events were
+        // never decremented.
         isOpen = 0 != leavesQuantity || (NONE == quantity && 0 == extras().decrementedQuantity() &&
             quoteQuantity() - cumQuoteAmount >= trade.quoteAmount());
         status(isOpen ? OrderStatus.PARTIALLY_FILLED : OrderStatus.FILLED);

@@ -4,14 +4,17 @@ import io.lockstep.sbe.client.PayoutState;
 
 import java.time.Instant;
 
-/** The explanations that a payment system gets alike over HTTP and Kafka. Stateless. */
+/** The explanatory texts that a payment system gets, identical over HTTP and Kafka. Stateless. */
 public final class PayoutTexts
 {
     private PayoutTexts()
     {
     }
 
-    /** The cause and the cure of a state that replaces a result; null if a result follows. */
+    /**
+     * Explains why a withdrawal's result is withheld in this state, and how to resolve that; null if the result is not
+     * withheld.
+     */
     public static String whyWithheld(final PayoutState state)
     {
         return switch (state)

@@ -25,7 +25,7 @@ public final class ReferenceData
     public static final ReferenceData EMPTY =
         new ReferenceData(Map.of(), Map.of(), Map.of(), Map.of(), ClosureReason.NONE);
 
-    /** The id of a name that refers to no instrument, and that none may take. */
+    /** The instrument id of a reserved name: it refers to no instrument, and no instrument may take it. */
     private static final int WITHHELD = 0;
 
     private final Map<Integer, Asset> assets;
@@ -195,7 +195,10 @@ public final class ReferenceData
         return new ReferenceData(assets, more, names, orderLimits, closure);
     }
 
-    /** The names that belong to the older of two instruments. Only levels below 8 let such a pair be created. */
+    /**
+     * The names that two instruments both claim, and that belong to the older one. Such a pair can only be created
+     * below feature level 8.
+     */
     public Set<String> contestedNames()
     {
         final Set<String> claimed = new HashSet<>();
@@ -208,7 +211,7 @@ public final class ReferenceData
                 contested.add(name);
             }
         }
-        // The name that stands in for a contested one may be the symbol of a third instrument.
+        // The substitute for a contested name may itself be the symbol of a third instrument.
         instruments.values().forEach((instrument) -> claimed.add(instrument.symbol()));
         for (final Instrument instrument : instruments.values())
         {
@@ -221,7 +224,10 @@ public final class ReferenceData
         return contested;
     }
 
-    /** For an unknown order of creation: a guess could send orders to another market than other gateways do. */
+    /**
+     * Withholds the contested names, for when the instruments' order of creation is unknown. A guess could route orders
+     * to a different market than other gateways do.
+     */
     public ReferenceData withoutContestedNames()
     {
         final Map<String, Integer> names = new HashMap<>();

@@ -44,7 +44,10 @@ import static io.lockstep.gateway.api.Router.sync;
  */
 public final class ApiRequestFilter implements RequestDispatcher
 {
-    /** The operations page is needed most while the cluster is down, and these show nothing of an account. */
+    /**
+     * The routes that are served even while the API keys are stale. The operations page needs them most while the
+     * cluster is down, and they expose no account data.
+     */
     private static final Set<String> TAKES_STALE_KEYS =
         Set.of("GET /api/v1/admin/overview", "GET /api/v1/admin/identity");
 
@@ -87,11 +90,11 @@ public final class ApiRequestFilter implements RequestDispatcher
     }
 
     /**
-     * A request of a session that has authenticated at its logon, and takes a {@link CallResult} instead of JSON.
+     * A request from a session that was authenticated at logon. Its answer is a {@link CallResult} instead of JSON.
      *
-     * @param identity differs from that of every other request.
-     * @param expiresAtUs the time since the epoch after which no command of it may be sent.
-     * @param waivesDialect whether it is handled as if its key had the default dialect.
+     * @param identity bytes that are unique to this request.
+     * @param expiresAtUs the time since the epoch after which none of its commands may be sent.
+     * @param waivesDialect whether the request is handled as if its key had the default dialect.
      */
     public record SessionRequest(
         String method,
@@ -134,7 +137,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         }
     }
 
-    /** Creates a gate without rate limits or a cluster. */
+    /** Creates a filter without rate limits or a cluster. */
     public ApiRequestFilter(final Router router, final ApiKeyStore keys, final LongSupplier epochMicros)
     {
         this(
@@ -190,7 +193,8 @@ public final class ApiRequestFilter implements RequestDispatcher
             }
             call.answerTimes(ResponseTimeUnit.of(request.timeUnit()));
             call.accept(request.accept());
-            // A halt must not wait for the event stream, so the cluster vouches for its key instead.
+            // A halt must not wait for the event stream to refresh stale keys, so the cluster verifies its API key
+            // instead.
             final boolean needsVerifying = Lane.HALT == route.lane() && null != keys.whyStale();
             if (null == route.permission())
             {
@@ -238,8 +242,8 @@ public final class ApiRequestFilter implements RequestDispatcher
     }
 
     /**
-     * Dispatches a FIX request to an order route. The consumer is called once, on any thread; with an applied command,
-     * on the cluster agent's. The interceptor is left out, because it works on JSON.
+     * Dispatches a FIX request to an order route. The consumer is called once, on any thread. If a command was applied,
+     * that is the cluster agent's thread. The interceptor is skipped, because it works on JSON.
      */
     public void dispatch(final SessionRequest request, final Consumer<CallResult> consumer)
     {
@@ -398,7 +402,8 @@ public final class ApiRequestFilter implements RequestDispatcher
         final ApiKey key = keys.find(apiKey);
         if (null == key)
         {
-            // The key may have been made since.
+            // If the keys are stale, this key may have been created since the last update, so do not report it as
+            // unknown.
             keys.requireFresh();
             keys.requireReadable(KeyDigest.of(apiKey));
             throw ApiErrors.notPermitted("X-MBX-APIKEY: " + keys.whyAbsent(KeyDigest.of(apiKey)));
@@ -430,7 +435,7 @@ public final class ApiRequestFilter implements RequestDispatcher
         // Always read both, because some clients also sign requests that need no signature.
         final String timestamp = params.optional("timestamp");
         final String recvWindow = params.optional("recvWindow");
-        // The cluster keeps the true time, so an injected clock offset is taken off the request's times again.
+        // The cluster uses the real clock, so subtract any clock offset from fault injection from the request's times.
         final long offsetUs = interceptor.clockOffsetUs(key);
         final long expiresAtUs = !route.isSigned() ? Long.MAX_VALUE :
             RecvWindowValidator.check(timestamp, recvWindow, epochMicros.getAsLong() + offsetUs) - offsetUs;
@@ -451,7 +456,7 @@ public final class ApiRequestFilter implements RequestDispatcher
     {
         if (!key.permits(permission) && !(Permission.SUPPORT == permission && key.permits(Permission.ADMIN)))
         {
-            // The back office's routes are signed, so only the key's holder learns what it is.
+            // It is safe to describe the key: back-office routes are signed, so only the key's holder sees this error.
             throw ApiErrors.notPermitted("X-MBX-APIKEY: the key lacks the permission " + permission +
                 (Permission.SUPPORT == permission ? "; it belongs to " + describe(key) : ""));
         }

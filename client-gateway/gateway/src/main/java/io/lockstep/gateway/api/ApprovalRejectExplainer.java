@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Explains APPROVAL_REQUIRED. The reject lacks the approval's id, so that comes from the read model, which is null if
- * it was not available in time. Stateless.
+ * Explains the reject APPROVAL_REQUIRED. The reject does not carry the approval's id, so the id is looked up in the
+ * read model. The model argument is null if the model was not available in time. Stateless.
  */
 public final class ApprovalRejectExplainer
 {
@@ -22,7 +22,10 @@ public final class ApprovalRejectExplainer
     {
     }
 
-    /** As {@link ClusterFacade#execute}, for a change that may have to wait for the given reason. */
+    /**
+     * As {@link ClusterFacade#execute}, for a change that may need approval. {@code why} is the reason that the error
+     * then gives.
+     */
     public static CompletableFuture<Outcome> execute(
         final ClusterFacade cluster,
         final HttpCall call,

@@ -10,7 +10,7 @@ import java.util.List;
 /** The result of an order route as an object, for a protocol that has no use for its JSON. Immutable. */
 public sealed interface CallResult
 {
-    /** Whether the request found nothing to do, so that it keeps its request weight. */
+    /** Whether the request found nothing to do. Such a request gets no refund of its request weight. */
     default boolean isEmpty()
     {
         return false;

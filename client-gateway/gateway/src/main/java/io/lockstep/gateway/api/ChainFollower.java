@@ -27,13 +27,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /**
- * Leads from the OrderID that FIX reports for a chain, which is the id of its first order, to its latest order. The
- * core knows at most that an order began a chain, so only the read model and the store know the way. The later ids of
- * a chain mean their own orders. Thread-safe.
+ * Resolves the OrderID that FIX reports for a cancel-replace chain to the chain's latest order. That OrderID is the id
+ * of the chain's first order. The core knows at most that an order began a chain, so only the read model and the store
+ * can resolve it. The id of any later order in the chain refers to that order alone. Thread-safe.
  */
 public final class ChainFollower
 {
-    /** How often a command is sent again because a further replacement has overtaken it. */
+    /** The maximum number of times that a command is resent because its target order was replaced again meanwhile. */
     private static final int MAX_RESENDS = 8;
 
     private final AsyncClusterClient port;
@@ -46,9 +46,9 @@ public final class ChainFollower
     }
 
     /**
-     * The ids that a request's check and its command use.
+     * The order ids that a request's precondition check and its command use.
      *
-     * @param queried the core's answer to a query of that order, so that the check needs no further one; may be null.
+     * @param queried the core's answer to a query of that order, which saves the check a second query; may be null.
      */
     public record Target(OrderIdentifier name, Outcome queried)
     {
@@ -65,7 +65,7 @@ public final class ChainFollower
         this.keepsOrderId = ChainPolicy.LATEST_ORDER == policy;
     }
 
-    /** Whether a replaced order, of whose chain the model has no order, may be the first of a chain. */
+    /** Whether a replaced order may be the first of a chain. For use when the model holds no order of that chain. */
     public static boolean mayBeFirst(final AccountView account, final OrderInfo replaced)
     {
         final ChainRole role = OrderReport.chainRoleOf(replaced);
@@ -73,13 +73,14 @@ public final class ChainFollower
     }
 
     /**
-     * Returns what follows if the store cannot lead on from an order that {@link #mayBeFirst}. The call fails with the
-     * given error, unless the recorded events show that the order began no chain.
+     * Returns the error handler for when the store cannot resolve the chain of an order for which {@link #mayBeFirst}
+     * holds. The handler fails the call with the error, unless the recorded events show that the order began no chain.
      */
     public Consumer<ApiException> withoutStore(
         final HttpCall call, final AccountView account, final OrderInfo replaced, final Runnable replyOwn)
     {
-        // Only the core's report may stand in. A query of an order that only the store has fails without it anyway.
+        // Fall back only for an order that the core has reported. A query of an order that only the store holds fails
+        // anyway while the store is unavailable.
         final boolean isUndecided = replaced instanceof OrderReport report && ChainRole.UNKNOWN == report.chainRole();
         if (!isUndecided || account.hasEvictedChain(replaced.orderId()))
         {
@@ -99,20 +100,23 @@ public final class ChainFollower
         }));
     }
 
-    /** Returns the retained order of any account that the id means, or null. */
+    /** Resolves an order id in the model, across all accounts. Returns null if the model does not retain the order. */
     public OrderInfo find(final ReadModel model, final long orderId)
     {
         final OrderInfo latest = keepsOrderId ? model.latestOfChain(orderId) : null;
         return continues(latest, orderId) ? latest : model.order(orderId);
     }
 
-    /** Returns the stored order of any account that the id means, or null. The model must have evicted it. */
+    /**
+     * Resolves an order id in the store, across all accounts; null if it is not found. Use it only for an order that
+     * the model has evicted.
+     */
     public OrderInfo find(final HistoryStore store, final long orderId, final HistoryStore.Dropped dropped)
     {
         return keepsOrderId ? store.endOfChain(orderId, dropped) : store.closedOrder(orderId, dropped);
     }
 
-    /** Returns the retained order of the caller's account that the ids mean, or null. */
+    /** Resolves the ids to an order of the caller's account. Returns null if the model does not retain the order. */
     public OrderInfo find(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {
         final OrderInfo latest = replacement(call, model, name);
@@ -120,8 +124,8 @@ public final class ChainFollower
     }
 
     /**
-     * Completes with a copy of the order that is meant by ids which the core does not know, or with null. Only the id
-     * of a chain can mean one, because the core evicts its first order.
+     * Resolves ids that the core does not know, and completes with a copy of the order or with null. Only a chain's id
+     * can still resolve, because the core evicts a chain's first order before its latest.
      */
     public CompletableFuture<OrderInfo> findUnknown(
         final HttpCall call, final OrderIdentifier name, final Outcome verdict)
@@ -130,14 +134,14 @@ public final class ChainFollower
             replacementAfter(call, name, verdict, () -> failedFuture(ClusterFacade.modelIsBehind()));
     }
 
-    /** Returns the ids under which the core knows the order that is meant, as far as the model has seen. */
+    /** Returns the core's ids of the order that the request refers to, according to the model, which may lag. */
     public OrderIdentifier latest(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {
         final OrderInfo latest = replacement(call, model, name);
         return null == latest ? name : new OrderIdentifier(latest.orderId(), name.clientOrderId());
     }
 
-    /** Whether the core's report of an order shows that the ids may mean a later one. */
+    /** Whether the core's report shows that the order was replaced, so that the ids may refer to a later order. */
     public boolean isReplaced(final HttpCall call, final OrderIdentifier name, final OrderInfo reported)
     {
         return mayMeanChain(call, name) && CloseReason.REPLACED == reported.closeReason();
@@ -166,12 +170,13 @@ public final class ChainFollower
     }
 
     /**
-     * Sends the command, and again for the chain's latest order if its own has been replaced. A command for an order
-     * without a replacement thus never waits for the model.
+     * Sends the command. If its order turns out to have been replaced, sends it again for the chain's latest order. A
+     * command for an order that was not replaced thus never waits for the model.
      *
-     * @param name as the request has it.
-     * @param isChecked whether the gateway has checked the order. A reject by that check is recorded under the first
-     *     command's idempotency key, and must bind every copy of the request. So no further command is sent.
+     * @param name the order's ids as the request sent them.
+     * @param isChecked whether the gateway has checked the order's preconditions. A reject by that check is recorded
+     *     under the first command's idempotency key, and must apply to every copy of the request. So no second command
+     *     is sent.
      */
     public CompletableFuture<Attempt> submit(
         final HttpCall call, final OrderIdentifier name, final OrderChange command, final boolean isChecked)
@@ -210,7 +215,8 @@ public final class ChainFollower
                 throw ApiErrors.invalid("orderId", "order " + name.orderId() + " has just been replaced by order " +
                     next.orderId() + ", so nothing was changed; send a new request");
             }
-            // The key names the attempt and not the order, so that a copy of the request changes no further order.
+            // The idempotency key is derived from the attempt number and not from the order id. Otherwise a resent copy
+            // of the request could change yet another order of the chain.
             final OrderChange command = missed.command().ofOrder(next.orderId());
 
             return cluster.submit(call, command, call.requestKey(command.step() + " resend " + resendsLeft))
@@ -259,7 +265,10 @@ public final class ChainFollower
         });
     }
 
-    /** A verdict from before the order was placed is that of an earlier copy of the request, about an earlier order. */
+    /**
+     * Whether the attempt's outcome concerns this order. An outcome that predates the order belongs to an earlier copy
+     * of the request, and concerns an earlier order.
+     */
     private static boolean isAbout(final Attempt attempt, final OrderInfo order)
     {
         final Outcome outcome = attempt.outcome();
@@ -267,7 +276,10 @@ public final class ChainFollower
             order.orderId() == attempt.command().orderId() && outcome.clusterTimeNs() > order.createTimeNs();
     }
 
-    /** The core answers the cancel of a replaced order as a duplicate, and rejects any other change of it. */
+    /**
+     * Whether the command may have missed because its order was replaced. The core reports the cancel of a replaced
+     * order as a duplicate, and rejects any other change of it.
+     */
     private static boolean mayBeOvertaken(final Attempt attempt)
     {
         final Outcome outcome = attempt.outcome();
@@ -276,7 +288,10 @@ public final class ChainFollower
             RejectCode.ORDER_ALREADY_CLOSED == outcome.reject();
     }
 
-    /** Null unless the ids mean a chain with a replacement. Both ids of its first order still mean that order. */
+    /**
+     * Returns the latest order of the chain that the ids refer to, or null if there is no replacement. A request with
+     * both ids of the chain's first order still refers to that first order.
+     */
     private OrderInfo replacement(final HttpCall call, final ReadModel model, final OrderIdentifier name)
     {
         final AccountView account = mayMeanChain(call, name) ? model.account(call.accountId()) : null;

@@ -7,7 +7,9 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.CloseReason;
 import io.lockstep.sbe.common.RejectCode;
 
-/** Decides whether the events that a lagging read model lacks can change where an order id leads. */
+/**
+ * Decides whether the events that a lagging read model has not applied yet can change which order an id resolves to.
+ */
 final class ChainLagChecker
 {
     /** The core remembers the last 262,144 closed orders, and an event closes at most two. */
@@ -18,7 +20,8 @@ final class ChainLagChecker
     }
 
     /**
-     * Whether the model already has the last word on the chain with this id, or on there being none.
+     * Whether later events can no longer change the model's view of the chain with this id, or its view that no such
+     * chain exists.
      *
      * @param verdict the core's answer to the account's command or query.
      */
@@ -26,10 +29,10 @@ final class ChainLagChecker
     {
         if (model.eventSeq() < model.restoredEventSeq())
         {
-            // The parts of a loaded model are at different events.
+            // A model that was just loaded from its file is not consistent yet: its parts are at different events.
             return false;
         }
-        // The core would still know an order that had been replaced within the lag.
+        // The core remembers recently closed orders. If it does not know this one, it was not replaced during the lag.
         final boolean wasNotReplacedSince = RejectCode.UNKNOWN_ORDER == verdict.reject() &&
             verdict.eventSeq() - model.eventSeq() < REMEMBERED_EVENTS;
         final OrderInfo latest = model.latestOfChain(orderId);
@@ -45,7 +48,8 @@ final class ChainLagChecker
         {
             return wasNotReplacedSince && orderId == latest.orderId();
         }
-        // The replacement of an iceberg or of a GTD order is accepted by a later event of the command.
+        // An iceberg or GTD order is closed by one event, and its replacement is accepted by a later one. So a replaced
+        // order only counts as the chain's end between commands.
         return model.isAtCommandBoundary() || CloseReason.REPLACED != latest.closeReason();
     }
 }

@@ -5,6 +5,6 @@ public enum ChainPolicy
 {
     /** Every id means its own order. */
     OWN_ORDER,
-    /** The id means the latest order of its chain. */
+    /** The id resolves to the latest order of its cancel-replace chain. */
     LATEST_ORDER
 }

@@ -72,7 +72,8 @@ public final class ClusterFacade
                 {
                     call.markDuplicate();
                 }
-                // Releases accepted and dropped the tags, so a cluster that cannot keep them must not fail the request.
+                // Earlier releases accepted the tags and dropped them. So a cluster that cannot store them must not
+                // fail the request.
                 final ClusterCommand untagged =
                     RejectCode.UNKNOWN_MESSAGE == outcome.reject() ? command.untagged() : null;
 
@@ -80,15 +81,19 @@ public final class ClusterFacade
             });
     }
 
-    /** As {@link #submit}, for a request without a signature, whose copies cannot be told from new requests. */
+    /**
+     * As {@link #submit}, for an unsigned request. Without a signature, a resend cannot be distinguished from a new
+     * request.
+     */
     public CompletableFuture<Outcome> submitUnsigned(final HttpCall call, final ClusterCommand command)
     {
         return port.submit(call.caller(), command, null, call.expiresAtUs(), call.handOff());
     }
 
     /**
-     * Completes once the model has every change that the cluster had made before, through any gateway. Any query to the
-     * cluster will do: after its reply, a read waits until the model has caught up with that reply.
+     * Completes once the model includes every change that the cluster made before this call, through any gateway. It
+     * sends an arbitrary query to the cluster, because the next read then waits until the model has reached that
+     * reply's event.
      */
     public CompletableFuture<Void> catchUp(final HttpCall call)
     {
@@ -186,7 +191,7 @@ public final class ClusterFacade
         return readOrElse(call, query, ClusterFacade::busy);
     }
 
-    /** The fallback of a read before a command was applied. */
+    /** Throws the busy error. It is the fallback for a read as long as the request has applied no command. */
     public static <T> T busy()
     {
         throw modelIsBehind();

@@ -155,7 +155,7 @@ public final class HttpCall
         part.answerTimes = answerTimes;
         part.fillLimits = fillLimits;
         part.isDialectWaived = isDialectWaived;
-        // A part's error reaches the caller through its sink.
+        // Discard the sub-request's result, because its error reaches the caller through its reply sink.
         part.resultConsumer = takesResults() ? IGNORES_RESULTS : null;
         part.admitted(caller, renderQueue, readTimeLimits);
         part.start(handler);
@@ -210,7 +210,7 @@ public final class HttpCall
         fillLimits = limits;
     }
 
-    /** Sets the epoch that an error response names. */
+    /** Sets the site epoch, which an error response includes. */
     void siteEpoch(final long epoch)
     {
         siteEpoch = epoch;
@@ -405,7 +405,7 @@ public final class HttpCall
         sizeListener = listener;
     }
 
-    /** Passes the response through another sink, which gets the present one. Call it before the handler runs. */
+    /** Wraps the current reply sink in another one. Call it before the handler runs. */
     public void divert(final UnaryOperator<ReplySink> wrapper)
     {
         sink = wrapper.apply(sink);
@@ -440,8 +440,8 @@ public final class HttpCall
     }
 
     /**
-     * An API key's id as this request's signer may see it. An id alone opens its account's listen key, so only an
-     * administrator sees it in full. Null stays null.
+     * Masks an API key's id unless the request's signer is an administrator, because the id alone is enough to open a
+     * listen key for its account. Returns null for null.
      */
     public String shownKey(final String apiKey)
     {
@@ -534,15 +534,15 @@ public final class HttpCall
         if (takesResults())
         {
             resultConsumer.accept(result);
-            // The rate limiter tells an empty result by the body's length.
+            // The rate limiter recognises an empty result by the length of the body, so the two placeholders differ.
             send(200, JSON, result.isEmpty() ? "[]" : "[{}]");
         }
         return takesResults();
     }
 
     /**
-     * As {@link #tryReply(CallResult)}, for an applied command. Such a client learns the effect from the events. A
-     * redundant command has none, so it throws.
+     * As {@link #tryReply(CallResult)}, for an applied command. A client that takes results learns the effect from the
+     * event stream. A redundant command emits no events, so this throws for it.
      */
     public boolean tryReply(final Outcome outcome)
     {

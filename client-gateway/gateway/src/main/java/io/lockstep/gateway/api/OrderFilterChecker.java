@@ -19,7 +19,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
  * Finds the instrument filters that an order breaks, each with its limit and the order's value. Only the exchange
- * gives a real order its verdict. This class checks test orders and explains the exchange's rejects.
+ * accepts or rejects a real order. This class checks test orders and explains the exchange's rejects.
  */
 public final class OrderFilterChecker
 {

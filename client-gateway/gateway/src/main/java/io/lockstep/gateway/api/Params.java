@@ -173,7 +173,10 @@ public final class Params
         return upperCase(mandatory(name));
     }
 
-    /** Leaves null and text beyond ASCII unchanged, because Unicode maps other letters to I, K and S. */
+    /**
+     * Converts ASCII text to upper case. Null and non-ASCII text are returned unchanged, because Unicode case mapping
+     * turns some other letters into I, K and S.
+     */
     public static String upperCase(final String text)
     {
         for (int i = 0; null != text && i < text.length(); i++)
@@ -404,13 +407,18 @@ public final class Params
         return mantissa;
     }
 
-    /** Binds the request's orders to a connection of this gateway. It is no parameter, so no client can set it. */
+    /**
+     * Binds the request's orders to a connection of this gateway. This is not a request parameter, so no client can set
+     * it.
+     */
     public void connectionId(final long id)
     {
         connectionId = id;
     }
 
-    /** The bytes to keep with the request's orders. It is no parameter either. */
+    /**
+     * Sets the memo that is stored with the request's orders. This is not a request parameter, so no client can set it.
+     */
     public void memo(final byte[] bytes)
     {
         memo = bytes;
@@ -422,7 +430,10 @@ public final class Params
         return memo;
     }
 
-    /** True for plain FIX, which follows a chain itself, because it derives a request from the order that it found. */
+    /**
+     * Turns off the resolution of an order id to its chain's latest order. Plain FIX sets this, because it resolves the
+     * chain itself and builds the request from the order that it found.
+     */
     public void namesExactOrder(final boolean isExact)
     {
         namesExactOrder = isExact;

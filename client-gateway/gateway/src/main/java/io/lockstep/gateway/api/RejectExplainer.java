@@ -340,7 +340,10 @@ final class RejectExplainer
         return null;
     }
 
-    /** The error that {@link #error} has for the change of a closed order, from the cluster's report of that order. */
+    /**
+     * Builds the same error as {@link #error} for an attempt to change a closed order, but from the cluster's report of
+     * that order.
+     */
     static ApiException ofClosed(
         final OrderChange change, final OrderInfo order, final RejectCodeMapper.Request request)
     {

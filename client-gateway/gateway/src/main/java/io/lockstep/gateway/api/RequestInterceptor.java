@@ -22,7 +22,7 @@ public interface RequestInterceptor
     {
     }
 
-    /** How far the server's clock is ahead for the requests of this key. */
+    /** The offset of the simulated server clock for this key's requests, in microseconds; positive if it is ahead. */
     default long clockOffsetUs(final ApiKey key)
     {
         return 0;

@@ -93,7 +93,10 @@ public final class RequestRateLimiter
         }
     }
 
-    /** The order rate bounds these requests, except for a duplicate and a mass cancel that finds nothing. */
+    /**
+     * Whether the request costs no weight if it is applied. The order rate limits already bound such requests, except
+     * for a duplicate and for a mass cancel that finds nothing.
+     */
     private static boolean isFreeIfApplied(final HttpCall call)
     {
         return call.dialect().refundsWeightOfOrders() &&

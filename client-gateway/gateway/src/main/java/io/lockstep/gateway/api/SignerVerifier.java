@@ -26,12 +26,15 @@ public final class SignerVerifier
         this.keys = keys;
     }
 
-    /** Completes if the cluster has the key as this gateway has it, or stores no keys yet. */
+    /**
+     * Completes normally if the cluster has the same version of the key as this gateway, or does not store keys yet.
+     */
     CompletableFuture<Void> verify(final HttpCall call)
     {
         final ApiKey key = call.key();
         final SealedKey sealed = keys.sealed(key.digest());
-        // The record may be newer than the key that the signature was checked with.
+        // Reject a key that has changed since the signature check, because the sealed record may then be of the newer
+        // version.
         if (key != keys.find(key.digest()))
         {
             throw ApiErrors.notPermitted("X-MBX-APIKEY: the key was revoked or changed");

@@ -12,14 +12,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The store queries of one back-office request. A customer's page fails if it would have a gap. Staff get the entries
- * that are known instead, with a note on the missing ones. Every call may block. Not thread-safe.
+ * The store queries of one back-office request. Unlike a customer's page, which fails if entries are missing, a
+ * back-office page returns the known entries with a note on the missing ones. Every call may block. Not thread-safe.
  */
 public final class StoreLookup
 {
     private final HistoryStore store;
     private final long chainId;
-    /** The missing subjects, by cause. */
+    /** The kinds of entries that may be missing from the answer, grouped by cause. */
     private final Map<String, Set<String>> gaps = new LinkedHashMap<>();
     private Boolean isThere;
 

@@ -15,8 +15,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
 /**
- * The bad day of one API key: its schedule, the faults that last, and its records. After its end it injects nothing,
- * but still audits, so that the bot can finish its recovery. Thread-safe.
+ * One fault injection run (a "bad day") for one API key: its schedule, its active faults, and its records. After it
+ * ends it injects nothing but still audits, so that the bot can finish its recovery. Thread-safe.
  */
 final class BadDay
 {
@@ -44,10 +44,10 @@ final class BadDay
     private long skewMs;
 
     /**
-     * The treatment of a request that is not rejected at once.
+     * How to treat a request that is not rejected immediately.
      *
-     * @param step when it has arrived, by the auditor's logical clock.
-     * @param draw null if it has drawn no fault.
+     * @param step the request's arrival time on the auditor's logical clock.
+     * @param draw the fault to inject, or null for none.
      */
     record Admission(long step, Draw draw, long delayMs)
     {
@@ -147,8 +147,8 @@ final class BadDay
     }
 
     /**
-     * Draws a request's fault, and throws if that is a rejection. A request that a ban or a halt rejects is not counted
-     * by the schedule, because their number depends on time.
+     * Picks the fault for a request, and throws if the fault is a reject. The schedule does not count requests that a
+     * ban or a halt rejects, because their number depends on timing.
      */
     synchronized Admission admit(final BotRequest request)
     {
@@ -183,7 +183,8 @@ final class BadDay
             case RATE_LIMIT, BAN ->
             {
                 record(draw, "all requests were rejected for " + seconds + " s");
-                // The error names the end of the ban, which must hold by the clock that the bot sees.
+                // End any clock skew, because the error states when the ban ends, and that must be true on the clock
+                // that the bot sees.
                 skewEndMs = 0;
                 ban = new Ban(draw, nowMs, seconds);
                 throw ban.reject(request, nowMs);
@@ -205,7 +206,7 @@ final class BadDay
             case UNKNOWN_LOST -> record(draw, "the order was not placed");
             default ->
             {
-                // A hidden response is recorded with the exchange's verdict.
+                // A fault that hides the response is recorded later, together with the exchange's result.
             }
         }
         return 0;

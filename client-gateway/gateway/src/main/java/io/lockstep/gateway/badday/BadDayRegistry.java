@@ -13,7 +13,7 @@ final class BadDayRegistry
 
     private final List<BadDay> days = new CopyOnWriteArrayList<>();
 
-    /** Replaces the key's ended day. Without room, the oldest ended day of any key goes. */
+    /** Replaces the key's previous, ended day. If the registry is full, the oldest ended day of any key is evicted. */
     synchronized void add(final BadDay day)
     {
         final BadDay earlier = of(day.apiKey());
@@ -49,8 +49,8 @@ final class BadDayRegistry
     }
 
     /**
-     * Returns the day to which a request or a message belongs; null if there is none. Every day learns who uses the
-     * address.
+     * Returns the bad day to which a request or a message belongs; null if there is none. It also informs every day of
+     * which key uses the address.
      *
      * @param apiKey null for traffic without a key.
      */

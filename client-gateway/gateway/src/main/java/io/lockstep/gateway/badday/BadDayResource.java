@@ -116,7 +116,7 @@ public final class BadDayResource
         return fates;
     }
 
-    /** The key may be omitted while only one has had a bad day. */
+    /** The parameter that names the API key is optional as long as only one key has had a bad day. */
     private BadDay find(final Params params)
     {
         final String name = params.optional(API_KEY);

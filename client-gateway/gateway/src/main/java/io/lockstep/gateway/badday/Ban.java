@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The time after an injected 429 or 418 in which the bot must wait, and its requests in it. Not thread-safe. */
+/** The back-off period after an injected 429 or 418, and the requests that the bot sent during it. Not thread-safe. */
 final class Ban
 {
     /** Binance's limit, which bots know. */
@@ -26,7 +26,10 @@ final class Ban
     private final Draw draw;
     private final long startMs;
     private final long seconds;
-    /** HTTP connections that have carried the rejection. Their next request was sent after it had been read. */
+    /**
+     * The HTTP connections that have delivered the reject. The bot must have read it before sending another request on
+     * one of them.
+     */
     private final Set<ChannelId> informed = new HashSet<>();
     private final List<String> examples = new ArrayList<>();
     private long count;
@@ -49,7 +52,10 @@ final class Ban
         return (Fault.BAN == draw.fault() ? startMs : startMs - startMs % 1_000) + seconds * 1_000;
     }
 
-    /** Returns the error for a request, and counts the request if the bot could have known better. */
+    /**
+     * Returns the error for a request, and counts the request as a violation if the bot could already have known of the
+     * ban.
+     */
     ApiException reject(final BotRequest request, final long nowMs)
     {
         final boolean isInformed = inform(request.channel());
@@ -67,7 +73,10 @@ final class Ban
             ApiErrors.tooMuchWeight(WEIGHT_PER_MINUTE, (endMs() - nowMs + 999) / 1_000);
     }
 
-    /** Returns whether the connection had been informed before. A WebSocket has many requests in flight. */
+    /**
+     * Notes that an HTTP connection has delivered the reject, and returns whether it had done so before. Always false
+     * for a WebSocket, which has many requests in flight.
+     */
     private boolean inform(final Channel channel)
     {
         if (null == channel || null == channel.pipeline().get(HttpRequestDecoder.class))
@@ -77,7 +86,7 @@ final class Ban
         return informed.size() < MAX_CONNECTIONS ? !informed.add(channel.id()) : informed.contains(channel.id());
     }
 
-    /** Null if the bot has waited. */
+    /** The finding for requests sent during the ban; null if the bot backed off. */
     Finding finding()
     {
         return 0 == count ? null : new Finding(Finding.Kind.REQUEST_DURING_BAN, startMs, count, List.of(),

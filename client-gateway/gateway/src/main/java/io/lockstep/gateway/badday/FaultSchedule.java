@@ -56,7 +56,8 @@ final class FaultSchedule
         {
             total += share(fault, occasion);
         }
-        // Each fault owns a slice of the unit interval. If they do not fit, all shrink alike.
+        // Each fault gets a slice of the unit interval as wide as its probability. If the probabilities add up to more
+        // than 1, all are scaled down equally.
         double point = (hash >>> 11) * 0x1.0p-53 * Math.max(1, total);
         for (final Fault fault : plan.oneIn().keySet())
         {

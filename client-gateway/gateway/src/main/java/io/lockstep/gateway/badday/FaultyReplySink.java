@@ -56,7 +56,7 @@ final class FaultyReplySink implements ReplySink
     @Override
     public void header(final String name, final String value)
     {
-        // The headers of a hidden response would give its verdict away.
+        // Drop the headers of a hidden response, because they would reveal the real outcome.
         if (!admission.is(Fault.UNKNOWN_PLACED))
         {
             client.header(name, value);
@@ -130,7 +130,7 @@ final class FaultyReplySink implements ReplySink
         });
     }
 
-    /** Shows the skewed clock and the halt. */
+    /** Rewrites the response body to show the injected clock skew and halt. */
     private String alter(final String body)
     {
         final long offsetMs = day.clockOffsetMs();

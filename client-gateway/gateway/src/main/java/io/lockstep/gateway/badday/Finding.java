@@ -3,9 +3,9 @@ package io.lockstep.gateway.badday;
 import java.util.List;
 
 /**
- * A mistake of the bot, or a doubt, with its evidence. Immutable.
+ * A mistake of the bot, or a suspected one, with its evidence. Immutable.
  *
- * @param count of the mistakes that it stands for: all requests during one ban are one finding.
+ * @param count the number of mistakes that it covers. For example, all requests during one ban make one finding.
  */
 record Finding(Kind kind, long timeMs, long count, List<Long> orderIds, String evidence)
 {
@@ -14,7 +14,10 @@ record Finding(Kind kind, long timeMs, long count, List<Long> orderIds, String e
         DOUBLED_ORDER,
         FORGOTTEN_ORDER,
         REQUEST_DURING_BAN,
-        /** No mistake: the exchange cannot tell a repeat from an equal order that was meant. */
+        /**
+         * Not counted as a mistake, because the exchange cannot distinguish an accidental repeat from an intended
+         * identical order.
+         */
         POSSIBLY_DOUBLED_ORDER
     }
 }

@@ -29,12 +29,15 @@ final class OrderAuditor
     static final long RETRY_MS = 60_000;
 
     private static final int MAX_OUTAGES = 10_000;
-    /** The event that is lost with a stream happened a little before the close. */
+    /** An event that is lost when a stream is cut may have happened up to this long before the close. */
     private static final long STREAM_LAG_MS = 1_000;
 
     private final Deque<Placement> placements = new ArrayDeque<>();
     private final Map<Long, Knowledge> placed = new HashMap<>();
-    /** Other orders that the bot was shown. An event may overtake the response that makes its order a placement. */
+    /**
+     * Orders that the bot has seen but that belong to no placement yet. An event may arrive before the response to the
+     * order's placement.
+     */
     private final Map<Long, Knowledge> unplaced = new LinkedHashMap<>();
     /** The start and the end of each time in which the bot's user data stream was cut. */
     private final NavigableMap<Long, Long> outagesMs = new TreeMap<>();
@@ -42,7 +45,7 @@ final class OrderAuditor
     private long step;
     private long lastListedMs;
     private boolean isStreamCut;
-    /** Whether the bot has repeated an order that it knew of, as a grid does. */
+    /** Whether the bot has knowingly repeated an identical order, as a grid strategy does. */
     private boolean placesEqualOrders;
 
     /** An order's state at the exchange. */
@@ -50,13 +53,16 @@ final class OrderAuditor
     {
     }
 
-    /** @param evicted gets the final verdict on each placement that is dropped for room; null for no finding. */
+    /**
+     * @param evicted receives the final finding for each placement that is evicted to make room, or null if there is no
+     *     finding.
+     */
     OrderAuditor(final Consumer<Finding> evicted)
     {
         this.evicted = evicted;
     }
 
-    /** Returns the step at which the request has arrived. */
+    /** Records a request's arrival, and returns its step on the logical clock. */
     long onRequest(final long nowMs)
     {
         extendOutage(nowMs);
@@ -223,7 +229,10 @@ final class OrderAuditor
         isStreamCut = false;
     }
 
-    /** An outage lasts only as long as the bot shows signs of life, because a stopped bot misses nothing. */
+    /**
+     * Extends a stream outage only while the bot is active, because a bot that has stopped cannot be blamed for missed
+     * events.
+     */
     private void extendOutage(final long nowMs)
     {
         if (isStreamCut)

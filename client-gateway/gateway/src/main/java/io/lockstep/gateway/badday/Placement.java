@@ -38,7 +38,7 @@ final class Placement
     BooleanSupplier isResponseLost = () -> false;
     /** Whether a later request has named one of the client order ids. */
     boolean isNamed;
-    /** The equal order that the bot sent without knowing this one's fate; null if there is none. */
+    /** The identical order that the bot sent before it knew this order's outcome; null if there is none. */
     Repeat repeat;
 
     /** @param sentStep when the request arrived. */

@@ -48,7 +48,8 @@ final class StreamFaultInjector implements Subscription.Reader
         connection = ConnectionState.of(channel);
         address = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress() : null;
         apiKey = null == key ? null : key.key();
-        // The topic's name has the account, and the schedule must be the same for every account.
+        // Use a fixed name for user streams. The topic's name contains the account id, and the fault schedule must be
+        // the same for every account.
         stream = null == key ? topic.name() : "user data";
         occasion = null != key ? Occasion.USER_EVENT :
             DIFF_DEPTH.matcher(stream).matches() ? Occasion.DEPTH_UPDATE : Occasion.MARKET_EVENT;

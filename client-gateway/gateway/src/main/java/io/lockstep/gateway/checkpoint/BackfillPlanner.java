@@ -21,9 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 
 /**
- * Decides where the backfill of the history before a snapshot starts, and when it is retried. A progress file exists
- * until the backfill's result is saved. It is empty, or holds the second model, so a restart resumes. Confined to the
- * agent's thread once the start point is loaded; the blocking work runs on a thread of its own.
+ * Decides where to start backfilling the history that precedes a snapshot, and when to retry. A progress file exists
+ * until the backfill's result is saved, so that a restart resumes the backfill. That file is either empty or holds the
+ * partly backfilled model. Confined to the agent's thread once the start point is loaded; the blocking work runs on a
+ * separate thread.
  */
 final class BackfillPlanner implements AutoCloseable
 {
@@ -31,7 +32,10 @@ final class BackfillPlanner implements AutoCloseable
     static final long FIRST_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(BackfillPlanner.class);
-    /** The pauses double, and add up to 34 hours. Nodes fetch their older events for a while after a restore. */
+    /**
+     * The retry delay doubles each time, and the delays add up to 34 hours. Retries help because restored nodes take a
+     * while to fetch their older events.
+     */
     private static final int MAX_RETRIES = 11;
 
     private final Path file;
@@ -56,7 +60,10 @@ final class BackfillPlanner implements AutoCloseable
     {
     }
 
-    /** What the lookup needs of the gateway's model. The gap is null if it lacks no history. */
+    /**
+     * The data from the gateway's model that the search for a start point needs. {@code gap} is null if the model lacks
+     * no history.
+     */
     private record Need(HistoryGap gap, ReferenceData referenceData, long timeNs, long heapBytes, long readFromEventSeq)
     {
     }
@@ -84,7 +91,8 @@ final class BackfillPlanner implements AutoCloseable
             isDue = true;
             try
             {
-                // Earlier progress may be of a history that a restore has lost.
+                // Start with an empty progress file, because earlier progress may come from events that a restore has
+                // discarded.
                 DurableFiles.writeSecret(file, new byte[0]);
             }
             catch (final UncheckedIOException ex)
@@ -138,7 +146,7 @@ final class BackfillPlanner implements AutoCloseable
         thread.start();
     }
 
-    /** A backfill has succeeded. A retry is of use only from an earlier event. */
+    /** Records a successful backfill. A retry is only useful if it can start from an earlier event. */
     void onRead(final long startEventSeq)
     {
         readFromEventSeq = startEventSeq;
@@ -199,7 +207,10 @@ final class BackfillPlanner implements AutoCloseable
         return new Plan(ModelStartPoint.ofFirstEvent(), true);
     }
 
-    /** Null if there is none, or if a new start reads less or yields more. */
+    /**
+     * Loads the saved progress of an interrupted backfill. Returns null if there is none, or if starting afresh would
+     * replay fewer events or yield more history.
+     */
     private ModelStartPoint savedProgress(final Need need, final Checkpoint windowStart)
     {
         final long length = file.toFile().length();

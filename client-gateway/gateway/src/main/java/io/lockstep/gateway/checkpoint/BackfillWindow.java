@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 public record BackfillWindow(long reportRetentionNs, Locator locator)
 {
     private static final long MARGIN_NS = TimeUnit.HOURS.toNanos(1);
-    /** The margin supplies each market's price before its last 24 hours. */
+    /** One day plus a margin. The margin supplies each market's last price before the 24-hour window. */
     static final long LENGTH_NS = TimeUnit.DAYS.toNanos(1) + MARGIN_NS;
 
     /** @param isClipped whether the node lacks the events at the wanted time, so that this start is later. */

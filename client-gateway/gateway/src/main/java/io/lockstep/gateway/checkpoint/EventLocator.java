@@ -36,17 +36,24 @@ import java.util.function.LongFunction;
 import static io.lockstep.sbe.EventStream.TERM_LENGTH;
 
 /**
- * Finds a time in a node's recording of events, by a binary search over the first events of its terms. Calls block.
+ * Finds the position of a timestamp in a node's event recording, by a binary search over the first event of each Aeron
+ * term. Its methods block.
  */
 public final class EventLocator
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(EventLocator.class);
     private static final int REPLAY_STREAM_ID = EventStream.STREAM_ID + 1;
-    /** The search ends once it adds at most this fraction to the events after the time. */
+    /**
+     * The search stops once its imprecision adds at most 1/16 to the events that must be replayed after the target
+     * time.
+     */
     private static final int TOLERANCE_DIVISOR = 16;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /** Each replay holds a log buffer of the node for some seconds after its end. */
+    /**
+     * The pause between probes, because each replay keeps a log buffer allocated on the node for some seconds after it
+     * ends.
+     */
     private static final long PROBE_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SnapshotFetcher nodes;
@@ -69,7 +76,8 @@ public final class EventLocator
     /** A start shortly before a cluster time, or else the oldest one. Null once it is stopped. */
     public Start locate(final long timeNs, final BooleanSupplier isStopped)
     {
-        // All nodes have the same events at the same positions, so the search continues after a failure.
+        // Keep the probes across nodes. All nodes have the same events at the same positions, so the search can
+        // continue on another node after a failure.
         final Map<Long, Probe> probes = new HashMap<>();
         return nodes.ask("locate an event", isStopped, (archive) ->
         {
@@ -92,7 +100,8 @@ public final class EventLocator
     }
 
     /**
-     * Goes back from a node's oldest term in steps that double, as after a restore whose older events have not arrived.
+     * Searches the event archive backwards from a node's oldest term, doubling the step each time. This is needed, for
+     * example, after a restore, while the node does not have its older events yet.
      */
     static Start searchArchive(final EventArchive archive, final long endTerm, final Probe end, final long timeNs)
     {

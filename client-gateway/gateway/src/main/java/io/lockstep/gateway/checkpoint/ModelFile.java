@@ -28,10 +28,16 @@ public final class ModelFile
 {
     /** The ASCII bytes of "LOCKSTEP". */
     private static final long MAGIC = 0x4C4F434B53544550L;
-    /** "LOCKPART". Release 0.7.0 would not resume this model's backfill, so it must ignore the file. */
+    /**
+     * The ASCII bytes of "LOCKPART", which mark a model whose backfill is unfinished. Release 0.7.0 would not resume
+     * that backfill, so the different magic makes it ignore the file.
+     */
     private static final long BACKFILLING_MAGIC = 0x4C4F434B50415254L;
     private static final int BUFFER_LENGTH = 256 * 1024;
-    /** One fsync of a whole model would delay every other fsync on the same disk by hundreds of milliseconds. */
+    /**
+     * The file is fsynced every this many bytes, because one fsync of a whole model would delay every other fsync on
+     * the same disk by hundreds of milliseconds.
+     */
     private static final int SYNC_INTERVAL_BYTES = 4 * 1024 * 1024;
 
     private ModelFile()

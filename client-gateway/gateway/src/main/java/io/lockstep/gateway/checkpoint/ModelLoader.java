@@ -174,7 +174,10 @@ public final class ModelLoader implements AutoCloseable
         }
     }
 
-    /** Starts from a snapshot. A second model continues the file, if the heap has room for both models. */
+    /**
+     * Starts from a snapshot. If the heap has room for two models, a second one is loaded from the file and catches up
+     * in the background.
+     */
     private ModelStartPoint ofSnapshot(final SnapshotModelBuilder snapshot, final boolean hasFile)
     {
         final long bytes = snapshot.model().heapBytes();

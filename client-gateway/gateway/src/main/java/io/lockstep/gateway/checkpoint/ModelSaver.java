@@ -93,7 +93,7 @@ public final class ModelSaver implements AutoCloseable
         onNextSave.set(task);
     }
 
-    /** Whether the files from now on hold a model that still awaits its history. */
+    /** Sets whether later saves mark the model as having an unfinished backfill. */
     void onBackfill(final boolean isRunning)
     {
         isBackfilling = isRunning;
@@ -194,7 +194,10 @@ public final class ModelSaver implements AutoCloseable
         output = null;
     }
 
-    /** A restart from a model that is ahead of the stored reports would have to delete them. */
+    /**
+     * The reports must be durable before the model is saved. A restart from a model that is ahead of the stored reports
+     * would have to delete them.
+     */
     private static void syncRecorder(final EventRecorder recorder) throws IOException
     {
         if (!recorder.sync())

@@ -13,13 +13,14 @@ import org.slf4j.LoggerFactory;
 import java.util.function.BiFunction;
 
 /**
- * Takes a recorder whose disk has fallen behind off the gateway's model, which goes on. It then reads the missed events
- * again into a fork of that model's orders, as fast as the disk allows. Confined to the agent's thread.
+ * Detaches a recorder whose disk has fallen behind from the gateway's model, so that the model can keep going. It then
+ * replays the missed events into a copy of that model's orders for the recorder, as fast as the disk allows. Confined
+ * to the agent's thread.
  */
 final class ReportBackfiller implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReportBackfiller.class);
-    /** It must gain on a model that is busy. */
+    /** The backfill reads this many events for each one that the model reads, so that it catches up even under load. */
     private static final int EVENTS_PER_MODEL_EVENT = 2;
 
     private final ModelUpdater gateway;
@@ -67,7 +68,10 @@ final class ReportBackfiller implements AutoCloseable
         }
     }
 
-    /** Whether the recorder is to follow the gateway's model again. If it has given up, the journal starts anew. */
+    /**
+     * Whether the recorder should be attached to the gateway's model again. If the backfill has given up, the report
+     * journal starts afresh.
+     */
     boolean isDone()
     {
         return hasFailed || 0 == lag() && gateway.model().isAtCommandBoundary() && !recorder.isFull();

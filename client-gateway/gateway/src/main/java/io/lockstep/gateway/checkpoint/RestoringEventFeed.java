@@ -81,7 +81,8 @@ public final class RestoringEventFeed implements EventFeed, EventHandler
         try
         {
             final int work = pollReports(eventLimit) + pollPlanner();
-            // The recorder returns to the model between commands, so the model must not run past the next boundary.
+            // Once the recorder has caught up, read one event at a time. It can be reattached only between commands, so
+            // the model must not run past the next command boundary.
             final int limit = null != reports && 0 == reports.lag() ? 1 : eventLimit;
             return work + (isHistoryNear() ? pollBoth(limit) : tail.poll(limit));
         }
@@ -118,7 +119,7 @@ public final class RestoringEventFeed implements EventFeed, EventHandler
         reports = null;
     }
 
-    /** Reads what the snapshot has skipped since the gateway's last run. The older history follows afterwards. */
+    /** Replays the events between the gateway's last run and the snapshot. Older history is backfilled afterwards. */
     private void continueFile()
     {
         final ModelStartPoint past = start.past();
@@ -150,7 +151,8 @@ public final class RestoringEventFeed implements EventFeed, EventHandler
         planEventSeq = next.start().checkpoint().eventSeq();
         LOGGER.info("backfilling the {} after event {}",
             next.start().model().hasOnlyTrades() ? "public trades" : "history", planEventSeq);
-        // A restart would take the progress of an incomplete plan for that of a complete one.
+        // Save progress only for a complete plan, because a restart would assume that any saved progress belongs to a
+        // complete plan.
         backfill(next.start(), !next.isComplete() ? (model) -> {} :
             (model) -> ModelSaver.saveWhole(planner.progressFile(), model, EventRecorder.NONE, true));
         return 1;
@@ -243,7 +245,8 @@ public final class RestoringEventFeed implements EventFeed, EventHandler
         {
             return work + tail.poll(eventLimit);
         }
-        // A failure has left the backfill far behind. It gains if the model reads half as much.
+        // If a failure has left the backfill far behind, let the model read half as many events, so that the backfill
+        // catches up.
         return ahead > HistoryBackfiller.NEAR ? work + tail.poll((readCount + 1) / 2) : work;
     }
 
@@ -314,7 +317,10 @@ public final class RestoringEventFeed implements EventFeed, EventHandler
         return maySave() ? saver.poll(nowNs, feed) : 0;
     }
 
-    /** A restart replays only the events after the saved model, so it must not be ahead of the recorder. */
+    /**
+     * A restart replays only the events after the saved model, so the model may be saved only while it is not ahead of
+     * the recorder.
+     */
     private boolean maySave()
     {
         return null != tail && (null == history || isPlanned) && null == reports && feed.isSound();

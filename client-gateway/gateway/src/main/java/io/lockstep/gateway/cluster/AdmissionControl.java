@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 
 /**
  * Bounds the requests in flight per lane. The last quarter of the query and cancel lanes is reserved for clients with
- * few requests in flight, so one client cannot fill them. Reads of orders may wait as long as a lag takes to read
- * ahead. So they count in a lane of their own, of which one client gets half at most. Thread-safe.
+ * few requests in flight, so one client cannot fill them. Order reads may have to wait until the events that a lagging
+ * model lacks have been prefetched. So they have a separate lane, of which one client gets at most half. Thread-safe.
  */
 public final class AdmissionControl
 {
@@ -19,7 +19,10 @@ public final class AdmissionControl
     /** Clients are counted by hash, which bounds the memory. A collision matters only near a limit. */
     private static final int CLIENT_SLOTS = 4_096;
     private static final int FEW_REQUESTS = 32;
-    /** A node holds twice as many results, which leaves room for one resend of each. */
+    /**
+     * The limit on withdrawals in flight. A node can hold back twice as many results, which leaves room for one resend
+     * of each.
+     */
     private static final int MAX_PAYOUTS = 2_048;
     private static final Lane[] LANES = Lane.values();
     private static final int ORDER_READS = LANES.length;

@@ -74,8 +74,8 @@ public interface AsyncClusterClient
     }
 
     /**
-     * As {@link #read}, but for one account's orders as of an event or a later one. They are read ahead of a lagging
-     * model.
+     * As {@link #read}, but for one account's orders as of a given event or later. If the model lags, the orders are
+     * prefetched from the event stream.
      */
     default <T> CompletableFuture<T> readOrders(
         final Caller caller,

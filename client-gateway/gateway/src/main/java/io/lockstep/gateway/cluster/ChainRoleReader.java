@@ -26,17 +26,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Reads a closed order's place in a chain from the events, if neither the core, the read model nor the store can tell.
- * It starts only when asked, and continues where it has stopped, so a gateway reads each event once, unless events that
- * it had to skip turn up again. It runs on its own thread, at half a core at most. Thread-safe.
+ * Finds a closed order's role in a cancel-replace chain by replaying events, when neither the core, the read model nor
+ * the store knows it. It starts on demand and resumes where it stopped. So a gateway reads each event once, unless
+ * events that it had to skip become available again. It runs on its own thread, at half a core at most. Thread-safe.
  */
 final class ChainRoleReader implements AutoCloseable
 {
     /** Requests wait only this long from the start of a run, because a FIX session's cancels queue behind them. */
     static final long WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     /**
-     * The events count as gone if a node rejects their replay, and no other supplies one for this long. The tail must
-     * get past each node that is down, in 5 s, and past an event archive that hangs, in 30 s.
+     * Events count as lost if one node rejects their replay and no other source supplies an event for this long. That
+     * allows for skipping each node that is down (5 s) and an event archive that hangs (30 s).
      */
     static final long GONE_AFTER_NS = TimeUnit.SECONDS.toNanos(60);
     static final long RETRY_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
@@ -50,10 +50,10 @@ final class ChainRoleReader implements AutoCloseable
     private final Tails tails;
     private final NanoClock clock;
     private final List<Request> waiting = new ArrayList<>();
-    /** The latest gaps. A node or an archive that was down may have their events. */
+    /** The most recent ranges of skipped events. A node or an archive that was down at the time may still have them. */
     private final Deque<Gap> gaps = new ArrayDeque<>();
     private ChainRoleProjection roles = new ChainRoleProjection();
-    /** That of the latest run. It may still be closing its tail when the run has ended. */
+    /** The thread of the latest run. It may still be closing its event tail after the run has ended. */
     private Thread thread;
     private boolean isRunning;
     private long startNs;
@@ -194,7 +194,7 @@ final class ChainRoleReader implements AutoCloseable
         }
     }
 
-    /** Starts over if an event that it has skipped can be read now. */
+    /** Restarts the scan if an event that was skipped has become readable. */
     private void probeGaps()
     {
         final List<Gap> toProbe;

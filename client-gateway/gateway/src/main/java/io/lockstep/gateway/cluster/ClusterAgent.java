@@ -49,13 +49,19 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
 {
     private static final int REQUEST_LIMIT = 64;
     private static final int LINK_POLL_LIMIT = 256;
-    /** Reading ahead gets this many batches for each of the model's, so that it gains on a thread that is saturated. */
+    /**
+     * The prefetchers read this many batches for each batch of the model, so that they get ahead even when the thread
+     * is saturated.
+     */
     private static final int PREFETCH_BATCHES = 16;
     /** From this lag on, a query to the cluster is faster than the wait for the model. */
     private static final long LAGGING_NS = TimeUnit.MILLISECONDS.toNanos(20);
     /** How long a cancel or a halt waits under back pressure. Its recvWindow usually expires first. */
     private static final long URGENT_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    /** How long any command waits for the check of a new leader, which usually takes a fraction of that. */
+    /**
+     * How long any command waits while a new leader's history is being checked. The check usually takes a fraction of
+     * this.
+     */
     private static final long CHECK_SEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ADMIN_ORDERING_KEY = Long.MIN_VALUE;
     private static final long HALT_ORDERING_KEY = Long.MIN_VALUE + 1;
@@ -153,10 +159,11 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     }
 
     /**
-     * Makes the agent confirm its keys at an interval, and report not ready while they are stale. Without traffic it
-     * could not tell an idle cluster from a stalled event stream. Call this before the agent runs.
+     * Makes the agent confirm at an interval that its API keys are current, and report not ready while they are stale.
+     * Without these probes it could not distinguish an idle cluster from a stalled event stream. Call this before the
+     * agent runs.
      *
-     * @param prefetchAfterNs the model's lag from which the keys are read ahead of it.
+     * @param prefetchAfterNs the model's lag from which the keys are prefetched.
      * @param whyStale supplies null while the keys are recent enough.
      */
     public void confirmKeys(final long intervalNs, final long prefetchAfterNs, final Supplier<String> whyStale)
@@ -462,7 +469,10 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         return commandDurations;
     }
 
-    /** Whether no command is sent, because the leader has not shown the events that this gateway has seen. */
+    /**
+     * Whether commands are held back because the leader has not yet confirmed that it has the events that this gateway
+     * has seen.
+     */
     public boolean isHistoryUnconfirmed()
     {
         return null != link.refusal();
@@ -516,7 +526,8 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         {
             return "the read model is catching up";
         }
-        // The key file is compared once that is the reason, which a lag must not hide.
+        // NOT_RECONCILED takes precedence over a lag, because the key file is only reconciled once that is the reported
+        // reason.
         final String ofKeys = whyKeysAreStale.get();
         return ageMs > MAX_AGE_MS && !ApiKeyStore.NOT_RECONCILED.equals(ofKeys) ?
             "the read model is " + ageMs + " ms behind" : ofKeys;
@@ -682,7 +693,10 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
         }
     }
 
-    /** A waiting query may run on a model that lacks the order. Its answer must not follow the order's report. */
+    /**
+     * Reports an accepted order early, unless a query of the account is waiting. That query may run on a model that
+     * lacks the order, and such an answer must not arrive after the order's report.
+     */
     private void onAcceptance(final OrderInfo order, final long eventSeq, final long accountSeq)
     {
         if (!reads.hasQueryOf(order.accountId()))
@@ -695,7 +709,7 @@ public final class ClusterAgent implements Agent, AsyncClusterClient, KeyReplica
     {
         admission.release(request);
         final long durationNs = clock.nanoTime() - request.submittedNs;
-        // The wait for a standby says nothing about the cluster's load.
+        // Payouts are not measured, because their wait for the standby says nothing about the cluster's load.
         if (Lane.PAYOUT != request.caller.lane() &&
             (Outcome.Kind.APPLIED == outcome.kind() || Outcome.Kind.REJECTED == outcome.kind()))
         {

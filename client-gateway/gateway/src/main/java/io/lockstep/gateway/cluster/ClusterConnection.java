@@ -89,7 +89,8 @@ public final class ClusterConnection implements AutoCloseable
                 .errorHandler(errorHandler)
                 .replyTimeoutNs(TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()))
                 .connectTimeoutNs(0)
-                // A range of its own tells this gateway's resend from a client's copy that another gateway has sent.
+                // A random range of correlation ids distinguishes this gateway's own resend from a client's retry
+                // through another gateway.
                 .firstCorrelationId(new SecureRandom().nextLong(MIN_CORRELATION_ID, 2 * MIN_CORRELATION_ID))
                 // Room for the commands of every lane and for the eventSeq probe, so that the client's table of pending
                 // commands is not full when a cancel arrives.

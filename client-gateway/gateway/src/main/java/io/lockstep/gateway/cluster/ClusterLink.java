@@ -14,7 +14,9 @@ interface ClusterLink extends AutoCloseable
     /** Whether there is a session with a leader. */
     boolean isConnected();
 
-    /** Why the leader gets no command, although there may be a session; or null. Thread-safe. */
+    /**
+     * The reason why no commands are sent to the leader even if there is a session, or null if they are. Thread-safe.
+     */
     default String refusal()
     {
         return null;

@@ -6,9 +6,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tracks how recent a reader of the events is known to be. A probe passes through the Raft log, so its reply names an
- * event that follows every change made before the probe was sent. Once the reader has that event, it is as recent as
- * the probe. Only {@link #ageNs} may be called off the agent's thread.
+ * Tracks how up to date a consumer of the event stream is known to be. A probe passes through the Raft log, so the
+ * eventSeq in its reply covers every change made before the probe was sent. Once the consumer has reached that event,
+ * it is current as of the probe's send time. Only {@link #ageNs} may be called off the agent's thread.
  */
 final class ConfirmationTracker
 {
@@ -40,13 +40,19 @@ final class ConfirmationTracker
         }
     }
 
-    /** The age of the oldest reply whose event the reader lacks, or 0. An outage without replies is no lag. */
+    /**
+     * The age of the oldest reply whose event the consumer has not reached, or 0. An outage brings no replies, so it
+     * does not count as lag.
+     */
     long lagNs(final long nowNs)
     {
         return waiting.isEmpty() ? 0 : Math.max(1, nowNs - waiting.peekFirst().repliedNs());
     }
 
-    /** Adds a reply that the reader lacks, unless the last one that waits is more recent than the interval. */
+    /**
+     * Records a reply whose event the consumer has not reached. It is skipped if the last pending sample is less than
+     * the interval old.
+     */
     void sample(final long nowNs, final long eventSeq, final long intervalNs)
     {
         final Reply last = waiting.peekLast();

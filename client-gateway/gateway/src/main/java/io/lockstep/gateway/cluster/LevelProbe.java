@@ -51,7 +51,7 @@ public final class LevelProbe
             .handle((outcome, error) -> null == outcome || onOutcome(outcome));
     }
 
-    /** Completes on any thread, with true only if the cluster has shown that it is. */
+    /** Completes on any thread, with true only if the cluster has proved to be at feature level 9. */
     public CompletableFuture<Boolean> isAtLevel9(final long accountId)
     {
         if (isAtLevel9)

@@ -14,11 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Supplies the terms that an execution report lacks, also while the read model lags. It keeps the orders that this
- * gateway has placed or changed, until the model has their events. Confined to the agent's thread.
+ * Supplies the order terms that an execution report lacks, even while the read model lags. It caches the orders that
+ * this gateway has placed or changed, until the model has their events. Confined to the agent's thread.
  * <p>
- * Of those terms, only a trigger and a decrement by self-trade prevention change any. The first shows in the report's
- * status, and the second in its quantity. A copy that differs in either is not used.
+ * Only a trigger and a decrement by self-trade prevention can change those terms. A trigger shows in the report's
+ * status, and a decrement in its quantity. A cached copy that differs from the report in either is not used.
  */
 final class OrderTermsCache
 {
@@ -58,7 +58,8 @@ final class OrderTermsCache
         final boolean isCurrent = null != known && !hasStartedToWork(known, report) &&
             (isAmended || known.quantity() == report.quantity());
         final OrderReport order = OrderReport.of(report, null, isCurrent ? known : null);
-        // An amendment's quantity hides a decrement, unless the account has had no report since the copy.
+        // An amendment overwrites the quantity, and so could hide a decrement. Cache the result only if the account has
+        // had no other report since the cached copy.
         final boolean isProven = !isAmended || null != entry && entry.accountSeq() + 1 == report.accountSeq();
         if (isCurrent && isProven && 0 == order.trailingDelta())
         {

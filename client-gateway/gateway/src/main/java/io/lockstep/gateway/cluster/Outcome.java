@@ -114,7 +114,7 @@ public record Outcome(
             OrderInfo.NONE, isDuplicate, 0, 0, 0, false, null, 0, PayoutState.NONE);
     }
 
-    /** The outcome of a money command whose result the cluster does not tell. */
+    /** The outcome of a money command whose result the cluster withholds. */
     static Outcome withheld(final long siteEpoch, final PayoutState state)
     {
         return new Outcome(

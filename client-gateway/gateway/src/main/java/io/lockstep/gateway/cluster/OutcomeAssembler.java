@@ -141,8 +141,8 @@ final class OutcomeAssembler implements ExchangeListener
     }
 
     /**
-     * Completes the commands that waited for the model to reach their eventSeq, or that have timed out. A model that
-     * is far behind is awaited only by the command that it is applying.
+     * Completes the commands that waited for the model to reach their eventSeq, or that have timed out. If the model is
+     * far behind, only the command whose events it is currently applying keeps waiting.
      */
     int finishWaiting(final long modelEventSeq, final long nowNs, final long readTimeoutNs, final boolean isFarBehind)
     {
@@ -176,8 +176,9 @@ final class OutcomeAssembler implements ExchangeListener
     }
 
     /**
-     * Without an idempotency key, a cancel that the SBE client resends is reported as a duplicate of itself. It is not
-     * a duplicate if the order was still open when the cancel was first sent.
+     * Whether this request's own cancel closed the order. Without an idempotency key, a cancel that the SBE client
+     * resends is reported as a duplicate of itself. It is not a real duplicate if the order was still open when the
+     * cancel was first sent.
      */
     private boolean isOwnCancel(final PendingRequest request)
     {

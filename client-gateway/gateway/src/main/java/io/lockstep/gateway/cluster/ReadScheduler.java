@@ -30,7 +30,7 @@ final class ReadScheduler
     private final AdmissionControl admission;
     private final long readTimeoutNs;
     private final NanoClock clock;
-    /** The last event that was read ahead for the first of the order reads, and when. */
+    /** The last event that was prefetched for the oldest waiting order read, and the time at which that happened. */
     private long progressEventSeq;
     private long progressNs;
 
@@ -78,8 +78,9 @@ final class ReadScheduler
     }
 
     /**
-     * @param lagNs how far the model is behind at least.
-     * @param isFarBehind whether the reads of commands fall back at once, so that no cancel waits in vain.
+     * @param lagNs a lower bound of the model's lag.
+     * @param isFarBehind whether reads that belong to commands use their fallback at once, so that no cancel waits for
+     *     a timeout.
      */
     int poll(final long nowNs, final long lagNs, final boolean isFarBehind)
     {
@@ -98,7 +99,8 @@ final class ReadScheduler
         }
         if (!feed.orders().canServe(first.accountId))
         {
-            // Only the model can answer it, and the other accounts must not wait for that.
+            // The prefetcher cannot serve this account. Move its read to the queue for the model, so that it does not
+            // block other accounts.
             commandReads.addLast(orderReads.removeFirst());
             return 1;
         }
@@ -155,7 +157,8 @@ final class ReadScheduler
             final PendingRequest request = reads.peekFirst();
             // The stream may stall in the middle of a command during a fail-over. Reads must still time out.
             final boolean isReadable = isReadable(request);
-            // A long lag takes longer than the timeout to read ahead, so the timeout restarts while that advances.
+            // Prefetching a long lag can take longer than the timeout, so the timeout restarts whenever the prefetcher
+            // advances.
             final long waitedNs = Math.min(nowNs - request.submittedNs, reads == orderReads ?
                 nowNs - progressNs : Long.MAX_VALUE);
             if (!isReadable && null == feed.fault() && 0 != timeoutNs && waitedNs < timeoutNs)

@@ -94,7 +94,10 @@ public final class ApiException extends RuntimeException
         return this;
     }
 
-    /** Gives keys with Binance's rule another code and message. Other keys keep the released ones. */
+    /**
+     * Sets an alternative code and message for API keys that use Binance's errors. Other keys keep those of earlier
+     * releases.
+     */
     public ApiException forBinanceKeys(final int binanceCode, final String binanceMessage)
     {
         return forBinanceKeys(httpStatus, binanceCode, binanceMessage);
@@ -107,7 +110,7 @@ public final class ApiException extends RuntimeException
         return this;
     }
 
-    /** This error as a key of either dialect gets it. */
+    /** Returns this error in the form for the key's dialect. */
     public ApiException variant(final boolean usesBinanceErrors)
     {
         return usesBinanceErrors && null != binanceError ? binanceError : this;

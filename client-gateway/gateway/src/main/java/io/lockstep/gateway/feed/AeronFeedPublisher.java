@@ -24,9 +24,12 @@ final class AeronFeedPublisher implements AutoCloseable
     static final int INCREMENTS_STREAM_ID = 201;
     static final int SNAPSHOTS_STREAM_ID = 202;
 
-    /** Bounds the time for which a snapshot keeps the agent and the driver from the increments. */
+    /**
+     * Limits the snapshot chunks per duty cycle, so that a snapshot does not delay the increments in the agent and the
+     * driver.
+     */
     private static final int CHUNKS_PER_CYCLE = 8;
-    /** Aeron joins packets up to the MTU, so the MTU too must be no more than the longest packet needs. */
+    /** Aeron batches packets into datagrams up to the MTU, so the MTU is set to just fit the longest packet. */
     private static final int MTU_BYTES = FeedProtocol.MAX_PACKET_LENGTH + DataHeaderFlyweight.HEADER_LENGTH;
 
     private final Supplier<Aeron> clients;

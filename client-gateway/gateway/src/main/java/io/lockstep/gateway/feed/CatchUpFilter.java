@@ -8,14 +8,14 @@ import org.agrona.DirectBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps increments from readers while the feed catches up, because they would take the old books for current. A short
- * backlog, as after a change of leader, is sent afterwards. A longer one is dropped, and readers take a snapshot. Not
- * thread-safe.
+ * Holds back increments while the feed catches up, because readers would mistake the old books for current ones. A
+ * short backlog, as after a change of leader, is sent afterwards. A longer one is dropped, and readers recover from a
+ * snapshot. Not thread-safe.
  */
 final class CatchUpFilter implements PacketSink
 {
     private static final int MAX_BACKLOG_BYTES = 1 << 20;
-    /** In cluster time, from the first packet to the last. */
+    /** The longest backlog that is still sent, measured in cluster time from its first packet to its last. */
     private static final long MAX_BACKLOG_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final PacketSink readers;

@@ -29,8 +29,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The checkpoint files of one feed. It keeps the two newest, and the last of each of eight days, so that a restore of
- * a recent backup finds one from before the lost history. The agent's thread calls it, and a thread of its own writes.
+ * The checkpoint files of one feed. It keeps the two newest, and the last one of each of eight days. After a restore
+ * from a recent backup, the feed can thus find a checkpoint that predates the lost events. The agent's thread calls
+ * this class, and a separate thread writes the files.
  */
 final class CheckpointStore implements AutoCloseable
 {
@@ -43,7 +44,7 @@ final class CheckpointStore implements AutoCloseable
     private final Path folder;
     private final EpochClock clock;
     private final Deque<Path> untried;
-    /** Files that cannot be continued. They are deleted only once a new one is written. */
+    /** Checkpoint files from which the feed cannot resume. They are deleted only once a new checkpoint is written. */
     private final Set<Path> rejected = ConcurrentHashMap.newKeySet();
     private final ExecutorService writer =
         Executors.newSingleThreadExecutor((task) -> new Thread(task, "feed-checkpoints"));
@@ -146,7 +147,7 @@ final class CheckpointStore implements AutoCloseable
         {
             // Names must ascend, even if the clock steps back.
             final long timeMs = Math.max(clock.time(), newestId() + 1);
-            // The state has account ids and hidden quantities.
+            // Only the file's owner may read it, because the state contains account ids and hidden quantities.
             DurableFiles.writeSecret(DurableFiles.unfinished(folder.resolve("checkpoint")), fileOf(timeMs), bytes);
             prune();
             savedEventSeq = eventSeq;

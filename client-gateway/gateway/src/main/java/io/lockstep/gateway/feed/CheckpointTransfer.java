@@ -66,7 +66,10 @@ final class CheckpointTransfer
         }
     }
 
-    /** Gives an empty store the checkpoint of the first peer that has one. It is verified as an own one is. */
+    /**
+     * Fills an empty store with the checkpoint of the first peer that has one. That checkpoint is verified in the same
+     * way as a local one.
+     */
     static void seed(final CheckpointStore store, final List<Endpoint> peers, final FeedLookupSigner signer)
         throws IOException
     {

@@ -29,7 +29,10 @@ final class FeedAgent implements Agent
     private static final long HEARTBEAT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SNAPSHOT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** Copying the books delays the increments, so the next copy waits at least this many times as long. */
+    /**
+     * Copying the books delays the increments, so the pause before the next copy is at least this multiple of the last
+     * copy's duration.
+     */
     private static final int COPY_INTERVAL_FACTOR = 50;
     private static final long MAX_COPY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -126,7 +129,10 @@ final class FeedAgent implements Agent
         packetCount.lazySet(packetCount.get() + 1);
     }
 
-    /** A new session or a gap needs a snapshot, and a WebSocket reader gets one only when it connects. */
+    /**
+     * Disconnects the WebSocket readers after a new session or a gap. They then need a snapshot, and get one only when
+     * they connect.
+     */
     private void checkContinuity()
     {
         if (sessionId != source.translator().sessionId() || gapCount != source.gapCount())
@@ -195,14 +201,15 @@ final class FeedAgent implements Agent
         final long endNs = clock.nanoTime();
         copyDurations.record(endNs - beginNs);
         source.onCopyEnd(endNs);
-        // The cap keeps one stall of the whole process from suspending recovery for minutes.
+        // The pause is capped. Otherwise one stall of the whole process during a copy would suspend recovery for
+        // minutes.
         return endNs + Math.max(intervalNs, Math.min(COPY_INTERVAL_FACTOR * (endNs - beginNs), MAX_COPY_INTERVAL_NS));
     }
 
     /**
      * Looks an order up once the feed is live and has reached the query's event. Thread-safe.
      *
-     * @return the JSON for the order's owner. Complete it to withdraw the query.
+     * @return the JSON for the order's owner. The caller can cancel the query by completing this future.
      */
     CompletableFuture<String> lookUp(final FeedLookupSigner.Query query)
     {

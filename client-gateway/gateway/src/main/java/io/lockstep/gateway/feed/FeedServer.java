@@ -55,7 +55,7 @@ public final class FeedServer implements AutoCloseable
 
         """;
 
-    /** What is open, newest first. */
+    /** The open resources, newest first. */
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final ErrorHandler errorHandler = (error) -> LOGGER.warn("cluster connection: {}", error.toString());
     private final WakeupGroup wakeups = new WakeupGroup();
@@ -76,7 +76,8 @@ public final class FeedServer implements AutoCloseable
             final ServerCertificate tls = configuration.tls();
             final CertificateWatcher certificates = own(new CertificateWatcher(tls));
             certificates.start();
-            // This comes before the driver, so that a second start fails before it touches the first one's directory.
+            // Bind the port before launching the media driver, so that a second instance fails before it touches the
+            // first one's Aeron directory.
             own(serveWebSockets(configuration, webSockets, tls));
             CheckpointTransfer.seed(checkpoints, configuration.checkpointPeers(), new FeedLookupSigner(key));
             final MediaDriver driver = own(launchDriver(configuration));
@@ -123,7 +124,8 @@ public final class FeedServer implements AutoCloseable
         }
         catch (final IllegalArgumentException | IllegalStateException ex)
         {
-            // The server names the keys of the status port.
+            // HttpServer's error names the configuration keys of the status port, so substitute those of the WebSocket
+            // port.
             throw new IllegalStateException(
                 ex.getMessage().replace("http.host", "websocket.host").replace("http.port", "feed.port"), ex);
         }
@@ -150,7 +152,8 @@ public final class FeedServer implements AutoCloseable
             .errorHandler(errorHandler));
         final SnapshotFetcher fetcher = new SnapshotFetcher(
             String.join(",", configuration.archives()), configuration.egressHost(), aeronDir, key);
-        // With an event archive, the first event is missing only by a fault, which a new session must not hide.
+        // With an event archive, the first event can only be missing because of a fault. Falling back to a snapshot
+        // would start a new session and hide that fault.
         final boolean mayUseSnapshot = null == configuration.eventArchive() || configuration.startsAtSnapshot();
         final Supplier<SnapshotModelBuilder> snapshots = () ->
             mayUseSnapshot ? fetcher.newest(1, Thread.currentThread()::isInterrupted) : null;
@@ -181,7 +184,7 @@ public final class FeedServer implements AutoCloseable
 
     public static void main(final String[] args)
     {
-        // The barrier holds a signalled JVM, and only halt() can then choose the exit code.
+        // After a signal, the barrier's shutdown hook keeps the JVM alive, and only halt() can then set the exit code.
         final AtomicBoolean isStopping = new AtomicBoolean();
         new ShutdownSignalBarrier(() -> isStopping.set(true));
         final int exitCode = run(args, isStopping);

@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Drives a translator with the events of the leader, which has them a network hop before the followers. It begins with
- * the newest checkpoint that belongs to the cluster's history, or else with the first event, or else with a snapshot of
- * the nodes. Only the last changes the session. Not thread-safe.
+ * Feeds a translator with events from the leader, which has them one network hop earlier than the followers. It starts
+ * from the newest checkpoint that matches the cluster's history, or else from the first event, or else from a node
+ * snapshot. Only a start from a snapshot begins a new feed session. Not thread-safe.
  */
 final class FeedSource implements EventHandler, AutoCloseable
 {
@@ -30,7 +30,10 @@ final class FeedSource implements EventHandler, AutoCloseable
     private static final int EVENT_LIMIT = 64;
     /** How long the nodes may lack the event at which a start point continues, before the next one is tried. */
     private static final long PROOF_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-    /** After a longer pause of the process, the events that wait in the replay are too old to pass for current. */
+    /**
+     * If the process pauses for longer than this, the events buffered in the replay are too old to be published as
+     * current.
+     */
     private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LeaderTracker leader;
@@ -79,7 +82,10 @@ final class FeedSource implements EventHandler, AutoCloseable
         beginWithNextCheckpoint();
     }
 
-    /** Has a feed without a checkpoint try the nodes' snapshot before the first event. Call it before a poll. */
+    /**
+     * Makes a feed without a checkpoint try a node snapshot before it tries the first event. Call it before the first
+     * poll.
+     */
     FeedSource preferSnapshot(final boolean isPreferred)
     {
         prefersSnapshot = isPreferred;
@@ -211,7 +217,8 @@ final class FeedSource implements EventHandler, AutoCloseable
         }
         else
         {
-            // The leader decides alone. A tail of all nodes would wait for ever while one of them is down.
+            // Tail only the leader, whose answer is authoritative. A tail of all nodes would wait forever while one of
+            // them is down.
             context.archives(archives.get(tailLeaderId));
         }
         tail = EventTail.launch(context);
@@ -253,8 +260,9 @@ final class FeedSource implements EventHandler, AutoCloseable
     }
 
     /**
-     * Call it in each duty cycle, before {@link #state()}. A replay may survive a pause, and does not show how far it
-     * is behind. So a pause counts as a cut: the next poll launches a tail, which asks the node for its position.
+     * Call it in each duty cycle, before {@link #state()}. A replay may survive a pause of the process, and does not
+     * show how far behind it then is. So a pause is treated as a disconnect: the next poll launches a new tail, which
+     * asks the node for its position.
      */
     void checkForPause(final long nowNs)
     {
@@ -268,7 +276,10 @@ final class FeedSource implements EventHandler, AutoCloseable
         }
     }
 
-    /** A copy is no pause. Otherwise each snapshot of large books would cause a gap, and so the next snapshot. */
+    /**
+     * Keeps the time spent copying the books from counting as a process pause. Otherwise each snapshot of large books
+     * would cause a gap, which would trigger the next snapshot.
+     */
     void onCopyEnd(final long nowNs)
     {
         runningTimeNs = nowNs;
@@ -301,7 +312,7 @@ final class FeedSource implements EventHandler, AutoCloseable
             FeedState.LIVE : FeedState.CATCHING_UP;
     }
 
-    /** How often increments were dropped after a cut. */
+    /** How often increments were dropped after the feed had been cut off from the cluster. */
     long gapCount()
     {
         return increments.gapCount();

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.feed;
 
-/** Whether a feed's books are the exchange's. Only a live feed sends heartbeats and snapshots. */
+/** Whether a feed's books are up to date with the exchange. Only a live feed sends heartbeats and snapshots. */
 enum FeedState
 {
     /** It replays events, or the exchange has none yet. */

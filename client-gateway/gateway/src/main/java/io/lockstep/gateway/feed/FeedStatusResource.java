@@ -55,7 +55,10 @@ final class FeedStatusResource
         sink.send(null == reason ? 200 : 503, FeedDispatcher.TEXT, Objects.toString(reason, "ready") + "\n");
     }
 
-    /** Monitoring reaches this port too, and must not learn whose order is which. So the gateway signs its query. */
+    /**
+     * Requires the gateway's signature on the query. Monitoring can reach this port too, and must not learn who owns
+     * which order.
+     */
     private void lookUp(final RawRequest request, final ReplySink sink)
     {
         final FeedLookupSigner.Query query = signers.stream()

@@ -44,7 +44,10 @@ final class WebSocketFeedPublisher implements ConnectionUpgrade
     private static final int MAX_CONTROL_BYTES = 125;
     /** Bounds the increments that wait for the event loop, and separately the snapshots that wait for readers. */
     private static final long MAX_QUEUED_BYTES = 64L << 20;
-    /** This many snapshots are kept whatever their size, so that no admission ends the one before it. */
+    /**
+     * At least this many snapshots are kept whatever their size, so that admitting new readers never evicts the readers
+     * of the previous snapshot.
+     */
     private static final int MIN_SNAPSHOTS = 2;
     private static final long SNAPSHOT_TIMEOUT_S = 30;
 

@@ -26,9 +26,9 @@ public final class FixAcceptor implements AutoCloseable
     private final ServerCertificate tls;
 
     /**
-     * @param tls null for connections in the clear.
-     * @param dir the folder that gets one for the stored sessions; null to store none.
-     * @param clusterClock ages the stored sessions; 0 while cluster time is unknown.
+     * @param tls null for unencrypted connections.
+     * @param dir the parent of the directory for stored sessions; null to store none.
+     * @param clusterClock determines the age of stored sessions; it returns 0 while cluster time is unknown.
      */
     public FixAcceptor(
         final ApiRequestFilter gate,
@@ -86,7 +86,8 @@ public final class FixAcceptor implements AutoCloseable
         {
             if (key.digest().equals(session.key().digest()))
             {
-                // The key store may still be applying the change on this thread, so the event loop asks it.
+                // Check the key later on the event loop, because the key store may still be applying the change on this
+                // thread.
                 session.channel().eventLoop().execute(() -> endIfVoid(session));
             }
         }

@@ -10,7 +10,7 @@ public interface FixApplication
     {
         /**
          * Called before the Logon is answered, so it must not send. An {@code ApiException} or a {@link
-         * FixRejectException} refuses the logon.
+         * FixRejectException} rejects the logon.
          */
         FixApplication create(FixSession session);
     }
@@ -28,7 +28,10 @@ public interface FixApplication
      */
     boolean onMessage(FixMessage message);
 
-    /** The client has sent a Logout. Run the task to confirm it, after the last message that the client is owed. */
+    /**
+     * The client has sent a Logout. Run {@code confirmation} to answer it, once all pending messages for the client
+     * have been sent.
+     */
     default void onLogout(final Runnable confirmation)
     {
         confirmation.run();
@@ -45,7 +48,10 @@ public interface FixApplication
     {
     }
 
-    /** Called before the client can see the end and log on again, possibly from within the application's own call. */
+    /**
+     * Called before the client can notice that the session has ended and log on again. The call may be re-entrant, from
+     * within a call that the application made.
+     */
     default void onEnding()
     {
     }

@@ -96,10 +96,11 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
     {
         if (context.channel().isWritable())
         {
-            // A flush fires this event, and the application may be the one that flushes.
+            // Defer to a task to avoid re-entering the application: a flush fires this event, and the application may
+            // be the one flushing.
             context.executor().execute(() ->
             {
-                // The input comes first, or an application that always has more to send would starve it.
+                // Serve the input first. Otherwise an application that always has more to send would starve the input.
                 serve();
                 if (null != session && session.isOpen())
                 {
@@ -122,7 +123,7 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
     {
         if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent)
         {
-            // The TLS handler reports the close before it passes on the bytes that came with it.
+            // Defer to a task, because the TLS handler reports the close before it passes on the last bytes received.
             context.executor().execute(this::onInputEnd);
         }
         else if (event instanceof IdleStateEvent && null == session)
@@ -185,7 +186,8 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
             exceptionCaught(context, ex);
         }
         isServing = false;
-        // An application without room may hold a request that it has not started, which the end would drop.
+        // Do not end the session while the application is full: it may hold a request that it has not started, which
+        // would be dropped.
         if (isInputEnded && waiting.isEmpty() && hasRoom())
         {
             context.flush();
@@ -290,14 +292,18 @@ final class FixConnection extends SimpleChannelInboundHandler<Frame>
         return MessageParser.parse(frame, services.dictionaries().get(profile));
     }
 
-    /** The standard refuses a Logon with a Logout alone. Binance sends a Reject, which has the error code. */
+    /**
+     * Rejects a Logon. Standard FIX sends only a Logout. Binance's profile first sends a Reject, which carries the
+     * error code.
+     */
     private void refuse(final MessageSender sender, final FixWriter reject, final String text, final boolean continues)
     {
         isRefused = true;
         services.metrics().refusedLogons.increment();
         if (continues && 1 == sender.nextSeqNum())
         {
-            // An engine counts any Logout, so one from outside its session would make it skip a real message.
+            // Disconnect without a Logout. The client's engine would count a Logout from outside the stored session in
+            // its sequence, and then skip a real message.
             LOGGER.info("disconnecting a Logon that continues a FIX session: {}", ApiException.abbreviate(text));
             context.close();
             return;

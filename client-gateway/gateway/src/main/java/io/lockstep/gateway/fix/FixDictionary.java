@@ -97,7 +97,7 @@ final class FixDictionary
                 continue;
             }
             final Field field = Objects.requireNonNull(fieldsByName.get(nameOf(child)), nameOf(child));
-            // The decoder has consumed these two.
+            // Skip BeginString and BodyLength, because the frame decoder has already consumed them.
             if (Tags.BEGIN_STRING != field.tag() && Tags.BODY_LENGTH != field.tag())
             {
                 final Member member =

@@ -5,7 +5,7 @@ public enum FixProfile
 {
     /** Binance's spot FIX API. */
     BINANCE("SPOT", "/fix/binance.xml"),
-    /** What a client with the standard's dictionary accepts. */
+    /** Plain FIX 4.4, for clients that use the standard dictionary. */
     PLAIN("LOCKSTEP", "/fix/fix44.xml");
 
     private final String compId;

@@ -32,7 +32,7 @@ public final class FixRejectException extends RuntimeException
         return reason;
     }
 
-    /** An invalid number is named too, unless it is no number at all. */
+    /** Whether the Reject names the tag. It also names an invalid tag number, unless the tag is not numeric at all. */
     boolean namesTag()
     {
         return tag > 0 || SessionRejectReason.INVALID_TAG_NUMBER == reason && Frame.NO_NUMBER != tag;

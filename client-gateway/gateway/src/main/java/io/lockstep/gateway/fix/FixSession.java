@@ -43,10 +43,16 @@ public interface FixSession
     /** Sends a copy of the message, unless the session has ended. Callable from any thread. */
     void send(FixWriter message);
 
-    /** The last report that the stored session has numbered; null if this Logon starts a session. */
+    /**
+     * The last report to which the stored session has assigned a sequence number; null if this Logon starts a new
+     * session.
+     */
     ReportId lastReport();
 
-    /** Names the report that is sent next, so that the two are stored together. On the event loop. */
+    /**
+     * Sets the id of the report that is sent next, so that the id is stored together with the message. Call it on the
+     * event loop.
+     */
     void onReport(long eventSeq, long orderId);
 
     /** Sends a Reject in Binance's profile, and a BusinessMessageReject in the plain one. Callable from any thread. */

@@ -74,13 +74,13 @@ final class LoggedOnSession implements FixSession
         this.resender = new MessageResender(this, sender, services.directory());
     }
 
-    /** Takes a place among the sessions and creates the application, or throws and leaves no trace. */
+    /** Registers the session and creates its application. If that fails, it undoes the registration and throws. */
     void admit()
     {
         services.registry().add(this);
         try
         {
-            // A revocation that came before the registration has missed this session.
+            // Check the key again, because a revocation just before the registration would not have ended this session.
             services.gate().current(key);
             if (FixProfile.PLAIN == profile && null != services.directory())
             {
@@ -94,7 +94,8 @@ final class LoggedOnSession implements FixSession
             if (null != journal && journal.lastSentSeqNum() > 0 && logon.seqNum() > 1 &&
                 !logon.isSet(Tags.RESET_SEQ_NUM_FLAG))
             {
-                // The Logout belongs to the stored session, and takes its next number.
+                // The Logout that rejects this Logon belongs to the stored session, so it uses that session's next
+                // sequence number.
                 sender.storeIn(journal, false);
                 sender.closeJournal(true);
             }
@@ -130,7 +131,7 @@ final class LoggedOnSession implements FixSession
         application.onLogon();
         if (null != journal)
         {
-            // The application has said where its reports begin.
+            // Save the journal now, because onLogon has set the report from which this session starts.
             journal.save();
         }
         if (logon.optionalLong(Tags.NEXT_EXPECTED_MSG_SEQ_NUM, answerSeqNum) < answerSeqNum)
@@ -258,7 +259,8 @@ final class LoggedOnSession implements FixSession
             }
             isOpen = false;
             timer.cancel(false);
-            // Before the Logout, on which the client may log on again at once.
+            // Notify the application before sending the Logout, because the client may log on again as soon as it
+            // receives that.
             application.onEnding();
             sender.closeJournal(null != text);
             services.registry().remove(this);
@@ -275,7 +277,7 @@ final class LoggedOnSession implements FixSession
             {
                 sender.logOutAndClose(text);
             }
-            // A task of its own, because the application may be the caller.
+            // Close the application in a separate task, because the application itself may be the caller.
             channel.eventLoop().execute(this::closeApplication);
         });
     }

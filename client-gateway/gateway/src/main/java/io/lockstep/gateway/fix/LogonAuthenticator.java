@@ -18,7 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Checks a Logon against its profile's rules, and proves its API key through the gate that HTTP uses. */
+/**
+ * Checks a Logon against its profile's rules, and authenticates its API key through the same request filter as HTTP.
+ */
 final class LogonAuthenticator
 {
     private static final Pattern BINANCE_COMP_ID = Pattern.compile("[a-zA-Z0-9_-]{1,8}");
@@ -64,7 +66,10 @@ final class LogonAuthenticator
         }
     }
 
-    /** Completes on any thread, with the error of an authenticated Logon that may be a replay, or with null. */
+    /**
+     * Checks an authenticated Logon for a replay. Completes on any thread, with the error if it may be one, and
+     * otherwise with null.
+     */
     CompletableFuture<ApiException> claim(final FixMessage logon, final ApiKey key)
     {
         if (!logon.has(Tags.RAW_DATA))
@@ -145,7 +150,10 @@ final class LogonAuthenticator
         return key;
     }
 
-    /** The password is the key's secret if it gives the same HMAC. So it passes the same checks, in constant time. */
+    /**
+     * Signs with the password as the HMAC secret. The signature is valid only if the password is the key's secret, so a
+     * password goes through the same constant-time checks as a signature.
+     */
     private static String signatureByPassword(final byte[] signed, final String password)
     {
         return HexFormat.of().formatHex(new ApiKey("password", password, ApiKey.NO_ACCOUNT, Set.of())

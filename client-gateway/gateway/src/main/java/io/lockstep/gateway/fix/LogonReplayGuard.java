@@ -21,14 +21,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a signed Logon valid once. From feature level 8 on, the cluster stores a verdict for it, so that also holds at
- * another gateway and after a restart. Thread-safe.
+ * Allows each signed Logon to be used only once. From feature level 8 on, the cluster records the use, so a replay is
+ * also rejected at another gateway and after a restart. Thread-safe.
  */
 public final class LogonReplayGuard
 {
     /** The longest RecvWindow, and the second by which a client's clock may be ahead. */
     private static final long VALID_US = TimeUnit.SECONDS.toMicros(61);
-    /** Logons with an equal SendingTime in whole seconds are sent at most a second apart. */
+    /**
+     * The time within which a shared Logon may be reused for a kind with more permissions. Logons with an equal
+     * SendingTime in whole seconds are sent at most a second apart.
+     */
     private static final long SAME_START_US = TimeUnit.SECONDS.toMicros(2);
     private static final int BAD_SIGNATURE = -1022;
 
@@ -41,9 +44,10 @@ public final class LogonReplayGuard
     }
 
     /**
-     * @param port null to ask no cluster.
-     * @param isShared serves engines that sign the same values for their sessions of different kinds. The first address
-     *     may then use them once for each kind; for one with more permissions, only at once.
+     * @param port null to skip the check in the cluster.
+     * @param isShared supports engines that sign the same values for their sessions of different kinds. The address
+     *     that first used a Logon may then use it once for each kind, but for a kind that needs more permissions only
+     *     immediately.
      */
     public LogonReplayGuard(final AsyncClusterClient port, final boolean isShared)
     {
@@ -72,7 +76,7 @@ public final class LogonReplayGuard
 
     private CompletableFuture<ApiException> claimInCluster(final RequestKey key, final long accountId)
     {
-        // A key without an account gets only public data.
+        // A key without an account needs no check in the cluster, because it can read only public data.
         return null == port || ApiKey.NO_ACCOUNT == accountId ? CompletableFuture.completedFuture(null) : port
             .submit(new Caller(Caller.Lane.CANCEL, accountId), LevelProbe.command(accountId), key, Long.MAX_VALUE,
                 Runnable::run)

@@ -58,7 +58,7 @@ final class MessageParser
             {
                 throw fault(SessionRejectReason.TAG_APPEARS_MORE_THAN_ONCE, member, "appears more than once");
             }
-            // An engine with the standard's dictionary takes RecvWindow for a field of the body.
+            // RecvWindow is exempt, because an engine with the standard dictionary treats it as a body field.
             if (isInBody && null != ofHeader && Tags.RECV_WINDOW != tag)
             {
                 throw fault(SessionRejectReason.TAG_OUT_OF_ORDER, member, "must come before the body");

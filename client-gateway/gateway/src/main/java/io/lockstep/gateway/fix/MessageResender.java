@@ -33,7 +33,7 @@ final class MessageResender
         return null != cursor;
     }
 
-    /** Whether it waits for the disk, and not for the client. */
+    /** Whether the resend is waiting for the disk rather than for the client. */
     boolean isSeeking()
     {
         return isSeeking;
@@ -89,7 +89,7 @@ final class MessageResender
         session.onClientProgress();
         if (null == entry)
         {
-            // A gap fill in its place would hide fills.
+            // End the session, because sending a gap fill instead would hide fills from the client.
             session.end(EndReason.PROTOCOL_ERROR,
                 "message " + seqNum + " is no longer stored. " + SequenceNegotiator.CURE);
         }

@@ -32,10 +32,13 @@ final class SessionDirectory implements AutoCloseable
     static final long MAX_IDLE_MS = TimeUnit.DAYS.toMillis(7);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionDirectory.class);
-    /** Beyond the unsent backlog, the sockets of both sides can hold this much. */
+    /** The bytes that the socket buffers of both sides can hold, in addition to the unsent backlog. */
     private static final long SOCKET_BYTES = 8 << 20;
     private static final int SWEEP_INTERVAL_S = 60;
-    /** For each session that an account may have of a kind: two kinds, two generations, and as many spare names. */
+    /**
+     * The files allowed per permitted session of an account: 2 session kinds times 2 journal generations, doubled to
+     * leave room for spare session names.
+     */
     private static final int FILES_PER_SESSION = 8;
 
     private final ScheduledExecutorService executor =
@@ -101,7 +104,7 @@ final class SessionDirectory implements AutoCloseable
 
     void sweep(final long hostTimeMs)
     {
-        // Open sessions are postdated here too, because a crash skips their release.
+        // Also refresh the modification time of open sessions here, because a crash skips the refresh at their release.
         openNames().forEach(this::postdate);
         final long nowMs = Math.min(hostTimeMs, clusterClock.time());
         final List<StoredFile> newestFirst = Stream.ofNullable(dir.toFile().listFiles()).flatMap(Stream::of)
@@ -117,7 +120,8 @@ final class SessionDirectory implements AutoCloseable
             if (nowMs - stored.modifiedMs() > MAX_IDLE_MS || stored.bytes() > roomBytes ||
                 count > FILES_PER_SESSION * limits.maxSessionsPerAccount())
             {
-                // A previous generation must never outlive its successor, because it has stale numbers.
+                // Delete the previous generation first. It has stale sequence numbers, so it must never outlive the
+                // current one.
                 deleteUnlessOpen(name + SessionJournal.PREVIOUS);
                 deleteUnlessOpen(name);
             }

@@ -76,7 +76,8 @@ final class SessionJournal implements AutoCloseable
         Entry last = length > FRAMING_LENGTH && length <= sizeBytes ? next(tail((int)length)) : null;
         if (null == last)
         {
-            // A crash has torn the last record, or has come just after a new generation began.
+            // Fall back to a full scan: a crash has torn the last record, or happened just after a new generation
+            // began.
             for (final Path generation : List.of(previousFile, file))
             {
                 final ByteBuffer bytes = contentOf(generation);
@@ -165,7 +166,8 @@ final class SessionJournal implements AutoCloseable
         try
         {
             Files.deleteIfExists(previousFile);
-            // A new file, because an earlier connection's resend may still map the old one.
+            // Start a new file instead of truncating, because an earlier connection's resend may still have the old one
+            // mapped.
             channel.close();
             Files.deleteIfExists(file);
             open();
@@ -233,7 +235,10 @@ final class SessionJournal implements AutoCloseable
         unwritten.clear();
     }
 
-    /** The connection goes on. Stale numbers must not stay, so the next Logon has to reset them. */
+    /**
+     * Gives up the journal after an I/O error, while the connection continues. Stale sequence numbers must not remain
+     * on disk, so the next Logon has to reset them.
+     */
     private void abandon(final IOException cause)
     {
         CloseHelper.quietClose(channel);

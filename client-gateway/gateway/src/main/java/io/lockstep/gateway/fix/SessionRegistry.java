@@ -24,7 +24,10 @@ final class SessionRegistry
         this.limits = limits;
     }
 
-    /** Throws if the session is one too many, or if the account has one of its kind with its CompID. */
+    /**
+     * Throws if the session would exceed a limit, or if the account already has a session of this kind with the same
+     * CompID.
+     */
     synchronized void add(final LoggedOnSession session)
     {
         if (isClosed)
@@ -71,7 +74,7 @@ final class SessionRegistry
         return byAccount.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Refuses all further sessions, and returns those that there are. */
+    /** Rejects all further sessions, and returns the current ones. */
     synchronized List<LoggedOnSession> close()
     {
         isClosed = true;

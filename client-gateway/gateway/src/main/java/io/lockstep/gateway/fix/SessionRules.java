@@ -38,7 +38,10 @@ final class SessionRules
         this.isPlain = FixProfile.PLAIN == session.profile();
     }
 
-    /** Takes the Logon's number. Returns the next one that is expected, which is lower if messages are missing. */
+    /**
+     * Consumes the Logon's sequence number. Returns the next expected number, which is lower than usual if messages are
+     * missing.
+     */
     long onLogon(final long seqNum, final long storedSeqNum)
     {
         expect(seqNum == storedSeqNum ? seqNum + 1 : storedSeqNum);
@@ -114,7 +117,7 @@ final class SessionRules
             endIfBanned(ex);
             if (SessionKind.ORDER_ENTRY == session.kind())
             {
-                // It has not reached the route that would have charged it.
+                // Charge the weight here, because the message never reached the HTTP route that normally charges it.
                 chargeQuietly();
             }
         }
@@ -171,7 +174,8 @@ final class SessionRules
             expectedSeqNum + " but received " + seqNum;
         if (!isPlain)
         {
-            // Binance's profile has no way to fill a gap, so every later message would be rejected too.
+            // End the session: Binance's profile has no way to fill a gap, so every later message would be rejected
+            // too.
             session.send(sender.rejectOf(seqNum, frame.type(), ApiErrors.badRequest(BAD_SEQ_NUM, text, null)));
             session.end(EndReason.PROTOCOL_ERROR, text);
         }
@@ -190,7 +194,7 @@ final class SessionRules
         chargeQuietly();
     }
 
-    /** The early message is dropped: the request has no end, so the client sends it again. */
+    /** Drops the out-of-sequence message. The ResendRequest is open-ended, so the client sends that message again. */
     private void onGap(final Frame frame)
     {
         final boolean isLogout = MsgTypes.LOGOUT.equals(frame.type());

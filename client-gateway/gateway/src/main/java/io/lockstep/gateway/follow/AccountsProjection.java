@@ -104,7 +104,8 @@ public final class AccountsProjection implements EventHandler, OrderListener
         final long timeNs = header.clusterTimeNs();
         eventSeq = seq;
         isAtCommandBoundary = 0 != header.lastOfCommand();
-        // The projection itself ignores the later events of an order that it does not hold.
+        // Only events that create an order or a list need a filter. The projection itself ignores later events of
+        // orders that it does not hold.
         final boolean isWanted = switch (view.type())
         {
             case ORDER_ACCEPTED -> has(view.accepted().accountId());
@@ -155,7 +156,10 @@ public final class AccountsProjection implements EventHandler, OrderListener
     {
     }
 
-    /** What had closed before the start is taken from the model, because it never changes again. */
+    /**
+     * Orders and lists that closed before this projection started are read from the model, because they never change
+     * again.
+     */
     private final class Ahead implements AccountOrders
     {
         private final long accountId;

@@ -23,7 +23,10 @@ public interface EventFeed extends AutoCloseable
         return null;
     }
 
-    /** Whether a halt may end, because the event archive may be mounted or repaired. */
+    /**
+     * Whether the feed has an event archive. If so, a halt may be temporary, because the archive may yet be mounted or
+     * repaired.
+     */
     default boolean hasEventArchive()
     {
         return false;

@@ -24,7 +24,10 @@ public interface EventRecorder extends ModelObserver
     {
     }
 
-    /** Called after the model's callbacks. An event that the model had already causes none. */
+    /**
+     * Called after the model's callbacks for the event. An event that the model already contained triggers no
+     * callbacks.
+     */
     default void onEvent(final DirectBuffer buffer, final int offset, final long eventSeq, final long chainHash)
     {
     }

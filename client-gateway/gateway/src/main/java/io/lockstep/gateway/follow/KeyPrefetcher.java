@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * Provides the API keys that are in force. They are the read model's, unless that lags. Then a second tail reads the
- * events ahead of the model, which costs a fraction of applying them, and changes a copy of the keys. The model stays a
- * function of its own events, so it may be saved meanwhile.
+ * Provides the API keys that are in force. Normally they are the read model's. While the model lags, a second event
+ * tail prefetches the events, which is much cheaper than applying them, and updates a copy of the keys. The model
+ * itself is not touched, so it may be saved meanwhile.
  * <p>
- * The keys always have every change up to {@link #eventSeq}, and never go back. If neither tail advances, they go stale
- * and are rejected. Only {@link #keys} may be called off the agent's thread.
+ * The keys always include every change up to {@link #eventSeq}, and never revert to an older state. If neither tail
+ * advances, they go stale and are rejected. Only {@link #keys} may be called off the agent's thread.
  */
 public final class KeyPrefetcher implements EventHandler, AutoCloseable
 {
@@ -68,7 +68,10 @@ public final class KeyPrefetcher implements EventHandler, AutoCloseable
         });
     }
 
-    /** The model's keys equal the copy once it has the same events, and must be in force before they change again. */
+    /**
+     * Drops the copy before the model passes the last prefetched event. At that point the model's keys equal the copy,
+     * and must take over before they change again.
+     */
     void beforeModelEvent(final long eventSeq)
     {
         if (eventSeq > aheadEventSeq && null != copy)
@@ -125,7 +128,7 @@ public final class KeyPrefetcher implements EventHandler, AutoCloseable
     {
         if (eventSeq > updater.model().eventSeq())
         {
-            // A leader that lacks this event must not be able to confirm the keys.
+            // Record the event as seen, so that a leader that lacks it cannot confirm the keys as current.
             updater.markSeen(buffer, offset, eventSeq, eventHash, position, chainHash);
             switch (view.wrap(buffer, offset).requireKnownOrSkippable().type())
             {
@@ -144,7 +147,10 @@ public final class KeyPrefetcher implements EventHandler, AutoCloseable
         chainHash = eventHash;
     }
 
-    /** Without a copy, no key has changed between the model's event and this one. */
+    /**
+     * Copies the model's keys at the first prefetched change. They are current, because no key has changed between the
+     * model's event and this one.
+     */
     private SealedKeys writableKeys()
     {
         if (null == copy)

@@ -19,10 +19,13 @@ import java.util.concurrent.TimeUnit;
 public final class ModelUpdater implements EventHandler
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ModelUpdater.class);
-    /** The events that are read at a time. Commands and replies wait for no more. */
+    /** The maximum number of events per poll. It bounds how long commands and replies wait. */
     public static final int EVENT_LIMIT = 256;
     private static final long ESTIMATE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    /** How long a starting model that has all events of before its start may try to reach the latest one. */
+    /**
+     * How long a starting model keeps trying to reach the latest event, once it has all events that predate the
+     * gateway's start.
+     */
     private static final long CHASE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long NOT_PROBED = -1;
 
@@ -231,7 +234,10 @@ public final class ModelUpdater implements EventHandler
         }
     }
 
-    /** Reads and streams run only between commands, and every full batch of a regular flow may end within one. */
+    /**
+     * Reads on to the end of the current command. Reads and streams run only between commands, and under steady load
+     * every full batch could end in the middle of one.
+     */
     private void finishCommand()
     {
         int left = EVENT_LIMIT;
@@ -243,7 +249,8 @@ public final class ModelUpdater implements EventHandler
 
     /**
      * Tracks the model's lag behind the highest eventSeq in the cluster's replies. The model has caught up once it has
-     * reached that event for the first time. Under overload it never does, so it then counts as a model that lags.
+     * reached that event for the first time. Under overload that never happens, so after a timeout it is treated as
+     * caught up but lagging.
      */
     public void track(final long nowNs, final long seenEventSeq, final boolean isProbed)
     {

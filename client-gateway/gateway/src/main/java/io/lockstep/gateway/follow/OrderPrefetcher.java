@@ -14,15 +14,18 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * Reads the events ahead of a lagging model, for the accounts whose responses need them. That costs a fraction of
- * applying them. One tail serves all accounts that wait when it starts, and those that were served recently. A further
- * account waits for the next one. Confined to the agent's thread.
+ * Prefetches events ahead of a lagging model, for the accounts whose responses need them. That is much cheaper than
+ * applying them to the model. One event tail serves all accounts that are waiting when it starts, and those that were
+ * served recently. Any other account waits for the next tail. Confined to the agent's thread.
  */
 public final class OrderPrefetcher implements AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderPrefetcher.class);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A client's requests come in series, and a new tail would have to read the whole lag again. */
+    /**
+     * How long an unused tail stays open. A client's requests come in bursts, and a new tail would have to read the
+     * whole lag again.
+     */
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int MAX_RECENT_ACCOUNTS = 1_024;
 

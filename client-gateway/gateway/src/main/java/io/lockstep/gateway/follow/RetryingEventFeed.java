@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * A tail that is opened again at its last event when it fails, for a backfill whose end would delete the stored
- * reports. It gives up if the handler fails, if the events are gone for good, or after ten minutes without an event.
+ * An event tail that reopens at its last event after a failure. It serves backfills that must not be aborted, because
+ * that would delete the stored reports. It gives up if the handler fails, if the events are permanently gone, or after
+ * ten minutes without an event.
  */
 public final class RetryingEventFeed implements EventFeed, EventHandler
 {

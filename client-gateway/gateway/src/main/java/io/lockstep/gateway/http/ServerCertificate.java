@@ -55,7 +55,8 @@ public final class ServerCertificate
         served = parse(lastRead);
         if (!completesHandshake(served.context()))
         {
-            // The process has other ports to serve, and a corrected file needs no restart.
+            // Only log the error: the process has other ports to serve, and a corrected file is picked up without a
+            // restart.
             LOGGER.error("no client can connect over TLS: {}", mismatch());
         }
     }
@@ -86,8 +87,9 @@ public final class ServerCertificate
     }
 
     /**
-     * Serves the files' content if it is new, valid, and the same as at the previous call. A renewal writes two files,
-     * and a chain that is cut between two certificates looks valid. It blocks.
+     * Switches to the files' content if it is new, valid, and unchanged since the previous call. The last condition
+     * guards against a half-finished renewal: that writes two files, and a chain that is truncated between two
+     * certificates looks valid. It blocks.
      *
      * @return why the files are not served, or null.
      */
@@ -170,7 +172,8 @@ public final class ServerCertificate
 
     private Identity requireUsable(final Identity identity) throws IOException
     {
-        // Netty would skip the rest, and serve the chain without its intermediate certificate.
+        // Reject a truncated chain. Netty would skip the incomplete certificate, and serve the chain without its
+        // intermediate.
         if (UNENDED_BLOCK.matcher(identity.pem().chain()).find())
         {
             throw new SettingsException(certificateFile + ": ends in the middle of a certificate");

@@ -36,7 +36,7 @@ final class UpgradeHandler extends ChannelInboundHandlerAdapter
                 case TAKEN ->
                 {
                     request.release();
-                    // An upgraded connection counts as busy, so it is never evicted. Its new handler decides when it
+                    // Mark an upgraded connection as busy, so that it is never evicted. Its new handler decides when it
                     // closes.
                     connections.beginAnswer(context.channel());
                     // Bytes that followed the handshake may already have closed the connection.

@@ -33,10 +33,11 @@ public final class AccountOrderLimiter
     }
 
     /**
-     * Counts new orders and returns the totals; 0 orders only reads them. Throws HTTP 429, and counts none, if they
-     * would exceed a limit.
+     * Counts new orders and returns the totals; with 0 orders it only reads the totals. Throws HTTP 429, and counts
+     * none, if the orders would exceed a limit.
      *
-     * @param filledOrders that began to trade since the last call. They are taken off the counts first.
+     * @param filledOrders the orders that have had their first fill since the last call. They are subtracted from the
+     *     counts first.
      */
     public Counts use(final long accountId, final int orders, final long filledOrders)
     {

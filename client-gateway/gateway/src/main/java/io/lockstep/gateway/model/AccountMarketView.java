@@ -86,7 +86,9 @@ final class AccountMarketView
         return pool.add(trades, trade);
     }
 
-    /** The operators save an entry, or are given null and load one. */
+    /**
+     * Saves or loads the histories. Each operator saves the entry that it is given, or loads one if it is given null.
+     */
     void image(
         final ModelSerializer image,
         final HistoryEvictor<ClosedOrderStore.Entry> orderPool,

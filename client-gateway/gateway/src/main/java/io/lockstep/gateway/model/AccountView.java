@@ -44,7 +44,10 @@ public final class AccountView
     private long[] balances = NO_BALANCES;
     /** Sorted by instrument id. */
     private AccountMarketView[] markets = NO_MARKETS;
-    /** Those of {@link #markets}, so that a search causes no cache miss for each market that it passes. */
+    /**
+     * The instrument ids of {@link #markets}, kept separately so that a search does not cause a cache miss for each
+     * market that it visits.
+     */
     private int[] instrumentIds = NO_IDS;
     private AccountStatus status = AccountStatus.ACTIVE;
     private int feeGroupId;
@@ -109,7 +112,8 @@ public final class AccountView
     {
         final OrderView named = orders.order(accountId, clientOrderId);
         final OrderInfo renamed = latestOfChain(orders.chains.chainOf(accountId, clientOrderId));
-        // A loaded model also indexes the closed order whose id the renamed one had reused.
+        // In a model loaded from a file, the id may also map to an older closed order that had it before the renamed
+        // order reused it. Prefer the renamed order then.
         final boolean isSuperseded =
             null != named && null != renamed && !named.isOpen() && named.orderId() < renamed.chainOrderId();
 
@@ -131,7 +135,7 @@ public final class AccountView
         return latestOfChain(null == named ? orders.chains.chainOf(accountId, clientOrderId) : named.orderId());
     }
 
-    /** Whether this id is known to be that of a chain of which the model has evicted a replacement. */
+    /** Whether this id is known to identify a chain from which the model has evicted a replacement order. */
     public boolean hasEvictedChain(final long orderId)
     {
         return orders.chains.evicted().contains(orderId);
@@ -143,7 +147,7 @@ public final class AccountView
         return orders.chains.evicted().mayContain(orderId) || isBeforeSnapshot(orderId);
     }
 
-    /** The place in a chain of an evicted order that was not replaced; unknown if the model cannot tell. */
+    /** The chain role of an evicted order that was not replaced; UNKNOWN if the model cannot tell. */
     public ChainRole roleOfEvictedEnd(final long orderId)
     {
         final EvictedIdSet afterFills = orders.chains.evictedEnds(true);

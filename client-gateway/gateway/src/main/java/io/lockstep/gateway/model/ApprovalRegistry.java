@@ -59,7 +59,10 @@ public final class ApprovalRegistry
         rules.remove(rule.assetId, Rule.none(rule.assetId));
     }
 
-    /** The record follows that of the asset's other thresholds. */
+    /**
+     * Restores an asset's transfer thresholds. In a snapshot, this record follows the record with the asset's other
+     * thresholds.
+     */
     void restore(final TransferRuleRecordDecoder record)
     {
         final Rule old = rules.getOrDefault(record.assetId(), Rule.none(record.assetId()));
@@ -67,7 +70,10 @@ public final class ApprovalRegistry
             old.assetId, old.adjustmentsAbove, old.withdrawalsAbove, record.depositsAbove(), record.transfersAbove()));
     }
 
-    /** The record follows its approval's, and a snapshot has those in id order. */
+    /**
+     * Restores an approval's extra fields. In a snapshot, this record follows its approval's record, and approvals are
+     * in id order.
+     */
     void restore(final ApprovalExtrasRecordDecoder record)
     {
         put(approvals.lastEntry().getValue()

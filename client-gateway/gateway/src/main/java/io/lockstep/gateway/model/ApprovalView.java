@@ -48,7 +48,10 @@ public record ApprovalView(
             transferId, note, requestedBy, reason, payee, deposits, transfers);
     }
 
-    /** The cluster reports a timeout only with its next approval command. */
+    /**
+     * Checks expiry by the clock, because the cluster reports a timeout only when it processes its next approval
+     * command.
+     */
     public boolean hasExpired(final long nowNs)
     {
         return ApprovalDecoder.expireTimeNsNullValue() != expireTimeNs && expireTimeNs <= nowNs;

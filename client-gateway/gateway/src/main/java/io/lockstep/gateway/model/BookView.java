@@ -170,7 +170,10 @@ public final class BookView
         return trades.isEmpty() ? lastEvictedTradeId : trades.newest().tradeId();
     }
 
-    /** The last price as the band and the stops see it. It may be off the tick. 0 if it is unknown. */
+    /**
+     * The last price as used for the price band and for triggering stops. It need not be a multiple of the tick size. 0
+     * if it is unknown.
+     */
     public long effectiveLastPrice()
     {
         return 0 != statedPrice || trades.isEmpty() ? statedPrice : lastPrice();
@@ -266,7 +269,10 @@ public final class BookView
         candles.image(image);
     }
 
-    /** Older formats lack it, so a market from such a file has no reference price until it trades. */
+    /**
+     * Saves or loads the opening price. Older formats lack it, so a market from such a file has no reference price
+     * until it trades.
+     */
     void imageOfOpeningPrice(final ModelSerializer image)
     {
         if (image.isSince(SINCE_OPENING_PRICE))
@@ -299,7 +305,10 @@ public final class BookView
         return !trades.isEmpty();
     }
 
-    /** A backfill knows from what time on it has a market's trades. Only the first one tells from what id on. */
+    /**
+     * Marks the trade ids before the first backfilled trade as missing. A backfill knows its start time in advance, but
+     * learns a market's first covered trade id only from that trade.
+     */
     void onCollected(final long tradeId)
     {
         if (0 == lastEvictedTradeId && trades.isEmpty())

@@ -56,7 +56,7 @@ import org.agrona.DirectBuffer;
  */
 final class EventApplier implements EventListener
 {
-    /** Marks a trade from feature level 6 on. */
+    /** Set on trades from feature level 6 on, when fills are credited against the order rate limits. */
     private static final int CREDITS_ORDER_RATES = 1;
 
     private final EventView view = new EventView();
@@ -289,7 +289,8 @@ final class EventApplier implements EventListener
             leg(event.accountId(), event.assetId(), event.balance());
             state.accountOf(event.accountId()).money()
                 .changed(state.moneyPools, event, state.eventSeq, state.clusterTimeNs);
-            // During a restore only a correction can hold money, and it repeats a hold of the lost history.
+            // During a restore only a correction can hold money. It re-creates a hold from the lost history, so the
+            // withdrawal is marked as unconfirmed.
             state.withdrawals.changed(event, state.eventSeq, state.clusterTimeNs,
                 0 != state.siteEpoch && ClosureReason.RESTORE == state.referenceData.closure());
             if (0 != event.availableDelta())
@@ -530,8 +531,9 @@ final class EventApplier implements EventListener
     }
 
     /**
-     * A market that first trades after the gap is left out, because the other model has more of it. The price before
-     * a market's first collected trade stays unknown.
+     * Applies an event to a model that collects only public trades. A market whose first trade comes after the history
+     * gap is skipped, because the gateway's model has more of its history. The price before a market's first collected
+     * trade stays unknown.
      */
     private void collect(final EventView event)
     {
@@ -542,7 +544,7 @@ final class EventApplier implements EventListener
         }
         if (InstrumentCreatedDecoder.TEMPLATE_ID == event.templateId())
         {
-            // Nothing of this market is missing.
+            // The market is created during the backfill, so none of its history is missing.
             state.renewBook(event.instrument().instrumentId());
         }
         else if (TradeDecoder.TEMPLATE_ID == event.templateId())

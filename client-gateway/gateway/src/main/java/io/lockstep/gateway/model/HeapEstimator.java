@@ -10,9 +10,9 @@ public final class HeapEstimator
     static final long OPEN_ORDER_BYTES = 220;
     /** Beside its slot. */
     static final long CLOSED_ORDER_INDEX_BYTES = 70;
-    /** The latest order of a chain is also an object once it has closed. */
+    /** The size of a chain. Its latest order stays on the heap as an object even after it has closed. */
     static final long CHAIN_BYTES = 440;
-    /** More for an order of a chain or of a connection. */
+    /** The extra bytes of an order that belongs to a chain or is bound to a connection. */
     static final long ORDER_FIELDS_BYTES = 250;
     static final long MEMO_BYTES = 144;
     static final long ORDER_LIST_BYTES = 500;

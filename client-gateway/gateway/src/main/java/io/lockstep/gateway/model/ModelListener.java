@@ -26,7 +26,10 @@ public interface ModelListener
     {
     }
 
-    /** The event has this number among the events of the account's orders, which are numbered from 1 without gaps. */
+    /**
+     * Reports the current event's accountSeq: its number among the order events of this account, counted from 1 without
+     * gaps.
+     */
     default void onAccountSeq(final long accountId, final long accountSeq)
     {
     }

@@ -87,7 +87,10 @@ public final class ModelReader
         return !hasEnded;
     }
 
-    /** Each account lacks them up to the event at which it was saved. Later ones are replayed, and may be in both. */
+    /**
+     * For a file whose format has no internal movements. Each account lacks them up to the event at which it was saved.
+     * Later ones are replayed, so they may be both in the model and in the range marked as missing.
+     */
     private void markInternalMovementsMissing()
     {
         final long timeNs = state.accounts.stream().mapToLong(AccountView::updateTimeNs).max().orElse(0);

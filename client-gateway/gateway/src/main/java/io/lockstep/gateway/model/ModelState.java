@@ -47,7 +47,7 @@ final class ModelState
     OpenOrderCursor cursor;
     /** Null unless a second model follows this one's orders. */
     OrderFork fork;
-    /** Whether this is such a second model. */
+    /** Whether this state belongs to such a second model, which tracks only orders. */
     boolean hasOnlyOrders;
     /** Whether this model collects only public trades, for another model whose gap is {@link #missing}. */
     boolean hasOnlyTrades;

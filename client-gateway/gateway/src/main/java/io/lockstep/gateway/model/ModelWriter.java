@@ -24,7 +24,10 @@ public final class ModelWriter
         ACCOUNTS,
         /** The trades and statistics of one book. */
         BOOK,
-        /** The last part. Release 0.7.0 ignores what follows its event sequence, so that needs no new format. */
+        /**
+         * The last part. Release 0.7.0 ignores any bytes after its event sequence, so fields can be appended there
+         * without a new format version.
+         */
         END,
         /** Open orders of the preceding account, if it has too many for one part. Since format 6. */
         OPEN_ORDERS,

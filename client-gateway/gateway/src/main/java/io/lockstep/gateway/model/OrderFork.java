@@ -4,15 +4,19 @@ import io.lockstep.client.event.EventType;
 import io.lockstep.projection.OrderView;
 
 /**
- * Keeps the open orders of one event available to a second model, which applies the later events after the first has.
- * It copies an order on write, so it starts in constant time. Confined to the thread of both models.
+ * Lets a second model start from the first model's open orders as of one event. The second model applies each later
+ * event after the first model has. Orders are copied on write, so the fork starts in constant time. Confined to the
+ * thread that runs both models.
  *
  * @param follower the state of the second model.
  * @param eventSeq the last event before the fork.
  */
 record OrderFork(ModelState follower, long eventSeq)
 {
-    /** Whether the second model applies the event. It lacks the state that the others change. */
+    /**
+     * Whether the second model applies events of this type. It skips all other types, because it lacks the state that
+     * they change.
+     */
     static boolean concerns(final EventType type)
     {
         return switch (type)

@@ -56,7 +56,7 @@ final class OrderStore implements OrderListener
     private final HistoryEvictor<ClosedOrderStore.Entry> orderPool;
     private final HistoryEvictor<AccountTradeStore.Entry> tradePool;
     private long accountMarketCount;
-    /** Of the open orders. */
+    /** The estimated heap size of the optional fields of all open orders. */
     private long fieldsBytes;
     private long lastEvictedEventSeq;
     /** The fill currently being applied. */

@@ -34,7 +34,9 @@ public final class ReadModel
 
     static final int INSTRUMENTS_OWN_GROUP = 0;
 
-    /** An event may release the hold of an order that an event just before it has closed. */
+    /**
+     * A fork keeps a few closed orders, because an event may release the hold of an order that closed just before it.
+     */
     private static final int FORK_CLOSED_ORDERS = 16;
 
     /** Volatile because other threads call {@link #orderRates()}. */
@@ -54,10 +56,10 @@ public final class ReadModel
     }
 
     /**
-     * Returns a model that collects the public trades after an event, for {@link #takeTrades}. Nothing else of it is
-     * valid.
+     * Returns a model that collects the public trades after an event, for {@link #takeTrades}. None of its other data
+     * is valid.
      *
-     * @param gap that of the model which will take them.
+     * @param gap the history gap of the model that will take the trades.
      */
     public static ReadModel ofTrades(final long eventSeq, final HistoryGap gap, final ReferenceData referenceData)
     {
@@ -115,8 +117,8 @@ public final class ReadModel
     }
 
     /**
-     * Returns a model that tells its listener the same about orders as this one does, from the next event on. Nothing
-     * else of it is valid. It must never get an event before this model has. Call it between commands.
+     * Returns a model that reports the same order changes to its listener as this one, from the next event on. None of
+     * its other data is valid. It must never get an event before this model has. Call it between commands.
      */
     public ReadModel forkOrders()
     {
@@ -212,7 +214,7 @@ public final class ReadModel
         return state.siteEpoch;
     }
 
-    /** Whether the results of withdrawals wait for the standby. */
+    /** Whether the payout fence is on, so that the results of withdrawals wait for the standby. */
     public boolean isFenced()
     {
         return state.isFenced;
@@ -276,7 +278,7 @@ public final class ReadModel
         return null == latest ? named : latest;
     }
 
-    /** No later event places an order with this id or a lower one. */
+    /** An order id such that no later event places an order with this id or a lower one. */
     public long highestOrderId()
     {
         return state.orders.chains.highestOrderId();

@@ -63,7 +63,10 @@ public final class RecentEvents
         }
     }
 
-    /** Evicts the oldest command as a whole, because its changes without their requester would mislead. */
+    /**
+     * Evicts all events of the oldest command together, because its changes would be misleading without the event that
+     * names their requester.
+     */
     private void evictCommand()
     {
         final long commandSeq = auditEvents.element().commandSeq();

@@ -5,10 +5,11 @@ import io.lockstep.gateway.model.file.ModelSerializer;
 /**
  * A two-phase withdrawal whose funds are held.
  *
- * @param position sorts withdrawals by age: the event of the hold, or a lower number if a snapshot is the source.
+ * @param position sorts withdrawals by age: the eventSeq of the hold, or a lower number if the withdrawal was loaded
+ *     from a snapshot.
  * @param amount in minor units of the asset.
- * @param timeNs epoch time of the hold; 0 if a snapshot is the source, which has none.
- * @param isUnconfirmed whether it is from an earlier epoch, and may have been paid then.
+ * @param timeNs epoch time of the hold; 0 if loaded from a snapshot, which does not store it.
+ * @param isUnconfirmed whether the hold is from an earlier site epoch, in which it may already have been paid out.
  */
 public record WaitingWithdrawal(
     long position, long accountId, String transferId, int assetId, long amount, long timeNs, boolean isUnconfirmed)

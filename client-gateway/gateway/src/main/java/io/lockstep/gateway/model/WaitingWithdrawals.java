@@ -123,7 +123,10 @@ public final class WaitingWithdrawals
             .toList().forEach((hold) -> mark(hold.accountId(), hold.transferId(), isUnconfirmed));
     }
 
-    /** A snapshot lists them oldest first. Each hold was an event, so their ordinals stay below all later events. */
+    /**
+     * Restores a withdrawal from a snapshot, which lists them oldest first. Its ordinal serves as its position. Each
+     * hold was an event, so the ordinals are lower than the eventSeq of any later hold.
+     */
     void restore(final PendingWithdrawalRecordDecoder record)
     {
         add(new WaitingWithdrawal(

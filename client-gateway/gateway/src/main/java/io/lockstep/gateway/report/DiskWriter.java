@@ -18,7 +18,10 @@ interface DiskWriter
         file.write(bytes);
     }
 
-    /** A disk that cannot tell does not count as full, because that would delete reports. */
+    /**
+     * The free bytes of the disk. If the file system reports no size, the disk does not count as full, because that
+     * would delete reports.
+     */
     default long usableBytes(final Path dir)
     {
         final long usableBytes = dir.toFile().getUsableSpace();

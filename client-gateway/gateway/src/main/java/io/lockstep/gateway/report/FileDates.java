@@ -3,7 +3,10 @@ package io.lockstep.gateway.report;
 import java.io.File;
 import java.nio.file.Path;
 
-/** A file expires by its modification time, which is too early if this host's clock is slow. */
+/**
+ * Adjusts file modification times. Files expire by that time, so they would expire too early if this host's clock was
+ * slow when they were written.
+ */
 public final class FileDates
 {
     private FileDates()

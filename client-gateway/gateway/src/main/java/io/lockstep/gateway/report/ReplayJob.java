@@ -37,7 +37,10 @@ final class ReplayJob
         return isEnded;
     }
 
-    /** What it costs to abandon the job: a snapshot's orders have been copied, whether or not they are sent. */
+    /**
+     * The reports to charge if the job is abandoned now. A snapshot's orders have already been copied, so they cost
+     * even if they are never sent.
+     */
     long unpaidReports()
     {
         return null == snapshot ? 0 : Math.max(0, snapshot.orders().size() - entryCount);

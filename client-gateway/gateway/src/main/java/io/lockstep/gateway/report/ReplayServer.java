@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 public final class ReplayServer implements ModelObserver, AutoCloseable
 {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplayServer.class);
-    /** An idle session is evicted for a new one. Each takes 768 KiB of the media driver's memory. */
+    /** At this limit, a new session evicts an idle one. Each session takes 768 KiB of the media driver's memory. */
     private static final int MAX_SESSIONS = 128;
     private static final long CLOSE_TIMEOUT_S = 2;
 
@@ -58,7 +58,7 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
     private Aeron aeron;
     private Future<?> nextPoll = CompletableFuture.completedFuture(null);
 
-    /** It must observe the port's read model. */
+    /** The caller must register this server as an observer of the port's read model. */
     public ReplayServer(
         final AsyncClusterClient port, final ReportStore store, final PublicIdLookup feeds, final long reportsPerSecond)
     {
@@ -85,7 +85,10 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
         accountSeqs.put(accountId, accountSeq);
     }
 
-    /** The leader has named the account's number as of one event, and this gateway has seen all later ones. */
+    /**
+     * Takes a snapshot with the account's current accountSeq. The query carries the leader's value as of one event, and
+     * this gateway must have observed all later events.
+     */
     private CompletableFuture<AccountSnapshot> snapshot(final ReplayQuery query)
     {
         final long accountId = query.accountId();
@@ -154,7 +157,10 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
         poll();
     }
 
-    /** A client whose query finds no room repeats it. */
+    /**
+     * Evicts an idle session, if there is one. Failing is harmless, because a client repeats a query that finds no
+     * room.
+     */
     private boolean evictIdle()
     {
         final Optional<ReplaySession> idle = sessions.values().stream().filter((session) -> !session.hasWork())

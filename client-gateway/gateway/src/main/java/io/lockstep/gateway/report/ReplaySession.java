@@ -40,7 +40,7 @@ final class ReplaySession implements AutoCloseable
         this.aeron = aeron;
         this.reportCostNs = reportCostNs;
         resumeNs = nowNs;
-        // The client wrote the channel, so all but its endpoint is ours.
+        // The channel URI comes from the client, so take only its endpoint and set all other parameters here.
         registrationId = aeron.asyncAddExclusivePublication("aeron:udp?term-length=256k|linger=0|endpoint=" +
             ChannelUri.parse(responseChannel).get(CommonContext.ENDPOINT_PARAM_NAME),
             AeronCluster.Configuration.egressStreamId());
@@ -52,7 +52,7 @@ final class ReplaySession implements AutoCloseable
         activeNs = nowNs;
     }
 
-    /** Sends one message beside the replay. It replaces an unsent one. */
+    /** Sends one message that is not part of the replay. It replaces an earlier such message that is still unsent. */
     void answer(final byte[] bytes, final long nowNs)
     {
         answer = bytes;

@@ -5,9 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A place in an account's reports, as an ExecID names it.
+ * A position in an account's reports, as an ExecID identifies it.
  *
- * @param orderId 0 for the end of the event. A negative one is the same, but holds only for that journal epoch.
+ * @param orderId 0 for the position after all reports of the event. A negative value means the same, but is the id of a
+ *     journal epoch, and is valid only in that epoch.
  */
 public record ReportId(long eventSeq, long orderId)
 {

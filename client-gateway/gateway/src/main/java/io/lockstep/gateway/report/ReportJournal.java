@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
  * The reports of all accounts, in the order of their events. Each account's reports form a skip list: a report whose
  * accountSeq is a multiple of 16^k links to the one that is 16^k earlier. So a read touches no other account's record.
  * <p>
- * A mark names the event up to which the journal is complete. Each segment begins with the heads of all lists and a
- * mark, so recovery reads one segment, up to its last mark. Not thread-safe.
+ * A mark is a record that states the event up to which the journal is complete. Each segment begins with the heads of
+ * all lists and a mark, so recovery reads only the last segment, up to its last mark. Not thread-safe.
  */
 final class ReportJournal implements AutoCloseable
 {
@@ -33,7 +33,7 @@ final class ReportJournal implements AutoCloseable
     private final Long2ObjectHashMap<Head> heads = new Long2ObjectHashMap<>();
     private final ModelSerializer record = ModelSerializer.empty();
     private final SegmentLog log;
-    /** No report after this event was ever missed. */
+    /** The event after which the journal began. It has recorded every report since. */
     private long originEventSeq;
     private long eventSeq;
     private long chainHash;
@@ -43,7 +43,7 @@ final class ReportJournal implements AutoCloseable
     {
         private long accountSeq;
         private long eventSeq;
-        /** By level, the position of the latest report that has it; 0 for none. */
+        /** For each skip list level, the position of the latest report on that level; 0 for none. */
         private long[] positions = new long[1];
     }
 
@@ -128,7 +128,10 @@ final class ReportJournal implements AutoCloseable
         return eventSeq;
     }
 
-    /** Negative. It changes when the journal starts anew, as after a restore, which reuses event numbers. */
+    /**
+     * The journal's epoch id, which is negative. It changes when the journal starts afresh, for example after a
+     * restore, which reuses event numbers.
+     */
     long epochId()
     {
         return epochIdOf(originEventSeq);
@@ -240,7 +243,10 @@ final class ReportJournal implements AutoCloseable
             found.bytes(NO_BYTES));
     }
 
-    /** The oldest retained report whose key is at least {@code min}, or null. Keys must not fall. */
+    /**
+     * The oldest retained report whose key is at least {@code min}, or null. The key must be non-decreasing along the
+     * account's reports.
+     */
     private Entry ceiling(final Head head, final ToLongFunction<Entry> key, final long min) throws IOException
     {
         Entry oldest = null;

@@ -13,13 +13,16 @@ import io.lockstep.sbe.event.OrderClosedDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Hands the reports of each command to the store. It continues the journal only at the event and the chain hash at
- * which that ends. Otherwise the journal starts anew, so it never has a hole. Confined to the thread of the model that
- * it follows.
+ * Hands the reports of each command to the store. It appends to the existing journal only if it can continue at exactly
+ * the event and the chain hash at which the journal ends. Otherwise the journal starts afresh, so it never has a gap.
+ * Confined to the thread of the model that it follows.
  */
 public final class ReportRecorder implements EventRecorder
 {
-    /** The folder may hold reports, which a later start can continue only from a model that is not ahead of them. */
+    /**
+     * The recorder for when the store is not open. Its sync always fails, so the model is not saved: the folder may
+     * hold reports, which a later start can continue only from a model that is not ahead of them.
+     */
     private static final EventRecorder WITHOUT_STORE = new EventRecorder()
     {
         @Override
@@ -66,7 +69,7 @@ public final class ReportRecorder implements EventRecorder
         knownEventSeq = Math.max(model.eventSeq(), model.restoredEventSeq());
         journalEnd = store.lastMark();
         isRecording = false;
-        // A failure may have ended the last model within an event.
+        // Reset the count, because a failure may have stopped the previous model in the middle of an event.
         numberedCount = 0;
         reportedCount = 0;
         reports.clear();
@@ -91,7 +94,7 @@ public final class ReportRecorder implements EventRecorder
         isRecording = true;
     }
 
-    /** A journal that is still ahead belongs to a history that a restore has lost. */
+    /** If the journal is still ahead of the model now, it holds events that a restore has discarded. */
     @Override
     public void onCaughtUp(final long chainHash)
     {
@@ -161,7 +164,10 @@ public final class ReportRecorder implements EventRecorder
         reports.clear();
     }
 
-    /** The model reports no change when a filled order releases the rest of its hold, but that event has a number. */
+    /**
+     * Records the event in which a filled order releases the rest of its hold. The model reports no change for it, but
+     * it has an accountSeq.
+     */
     private void recordRelease(final EventView event)
     {
         final OrderInfo order =

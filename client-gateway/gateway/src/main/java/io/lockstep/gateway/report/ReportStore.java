@@ -44,7 +44,7 @@ public final class ReportStore implements AutoCloseable
     private static final int SYNC_TIMEOUT_S = 5;
     private static final FileAttribute<?> PRIVATE =
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-    /** With very many accounts, segments grow so that their heads take at most a fifth. */
+    /** With very many accounts, segments are made larger, so that the skip list heads take at most a fifth of each. */
     private static final int REPORT_BYTES_PER_HEAD_BYTE = 4;
 
     private final ScheduledExecutorService executor =
@@ -58,7 +58,10 @@ public final class ReportStore implements AutoCloseable
     private FileChannel lock;
     private SegmentLog log;
     private volatile ReportJournal journal;
-    /** Guarded by this, as is {@link #pending}: the event before the pending reports if the journal must restart. */
+    /**
+     * If the journal must restart, the event before the pending reports; otherwise null. Guarded by this, as is {@link
+     * #pending}.
+     */
     private Mark restart;
     private ModelSerializer pending = ModelSerializer.empty();
     /** The store's thread writes these reports, and then swaps the two buffers. */
@@ -71,7 +74,10 @@ public final class ReportStore implements AutoCloseable
     /** Null unless a write has failed. Its reports are in {@link #taken}. */
     private Batch failed;
     private long failedNs;
-    /** How long a failing store has been full. It gets no command then, so {@link #clusterTimeNs} lacks this time. */
+    /**
+     * How long the store has been full while its disk was failing. It receives no commands then, so {@link
+     * #clusterTimeNs} does not include this time.
+     */
     private long stalledNs;
     private volatile boolean isVerified;
     private volatile boolean isFull;
@@ -79,8 +85,8 @@ public final class ReportStore implements AutoCloseable
     private volatile long sizeBytes;
 
     /**
-     * @param retentionMs the window.
-     * @param reportsPerSecond for all replays together.
+     * @param retentionMs how long reports stay available for replay.
+     * @param reportsPerSecond the rate limit for all replays together.
      */
     public record Settings(Path dir, long retentionMs, long maxBytes, long reportsPerSecond)
     {
@@ -156,7 +162,10 @@ public final class ReportStore implements AutoCloseable
         return null != journal;
     }
 
-    /** In place of a {@link ReportId}'s order id, it ties the id to the present history. */
+    /**
+     * The journal's epoch id. Used in place of a {@link ReportId}'s order id, it makes that id valid only for the
+     * current event history.
+     */
     public long epochId()
     {
         return epochId;
@@ -167,7 +176,7 @@ public final class ReportStore implements AutoCloseable
         return sizeBytes;
     }
 
-    /** How often reports were deleted, or not stored, within the window. */
+    /** How often reports that were still within the retention period have been deleted or not stored. */
     public long lossCount()
     {
         return lossCount.get();
@@ -267,7 +276,7 @@ public final class ReportStore implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            // The batch itself is at fault, so the journal must start anew behind it.
+            // The batch itself is invalid, so the journal must restart after it.
             onFailure(Batch.restartAt(batch.end()), ex);
         }
         return null == failed;
@@ -299,7 +308,7 @@ public final class ReportStore implements AutoCloseable
         {
             return batch;
         }
-        // The disk has lost what it had accepted.
+        // The journal has lost data that the disk had accepted, so restart it at the beginning of this batch.
         return new Batch(batch.begin(), batch.begin(), batch.reports(), batch.end());
     }
 
@@ -326,7 +335,9 @@ public final class ReportStore implements AutoCloseable
         }
     }
 
-    /** A restart that is still pending has published a later one. */
+    /**
+     * Publishes the journal's epoch id, unless a restart is pending, because that has already published a later one.
+     */
     private synchronized void publishEpoch()
     {
         if (null == restart)
@@ -357,7 +368,7 @@ public final class ReportStore implements AutoCloseable
 
     private void makeRoom() throws IOException
     {
-        // The other half of the room is for the model file, and for whatever shares the disk.
+        // Use only half of the available space. The rest is for the model file and for other users of the disk.
         final long maxBytes =
             Math.min(settings.maxBytes(), (log.sizeBytes() + disk.usableBytes(settings.dir())) / 2);
         deleteExpired();
@@ -383,7 +394,7 @@ public final class ReportStore implements AutoCloseable
         return read(() -> journal.after(accountId, accountSeq), minEventSeq);
     }
 
-    /** As the other, for a FIX client. */
+    /** As the overload above, but from a report id, for a FIX client. */
     public CompletableFuture<ReportPage> after(final long accountId, final ReportId id, final long minEventSeq)
     {
         return read(() -> journal.after(accountId, id), minEventSeq);
@@ -397,7 +408,8 @@ public final class ReportStore implements AutoCloseable
 
     private ReportPage run(final Callable<ReportPage> query, final long minEventSeq)
     {
-        // In this order, because a journal of another history is restarted before it counts as verified.
+        // Read the flag before writing. A journal from another event history gets its restart queued before it is
+        // marked as verified, so the write then applies that restart.
         final boolean isReadable = isVerified;
         write();
         try
@@ -412,7 +424,10 @@ public final class ReportStore implements AutoCloseable
         }
     }
 
-    /** Completes once so many reports fit the rate. Each reader waits for one turn at a time, so they share it. */
+    /**
+     * Completes once the rate limit allows this many reports. Each reader waits for one grant at a time, so readers
+     * share the rate fairly.
+     */
     CompletableFuture<Void> admit(final int reportCount)
     {
         final long nowNs = System.nanoTime();

@@ -143,7 +143,10 @@ final class SegmentLog implements AutoCloseable
         bases.pollLast();
     }
 
-    /** Deletes the oldest segment, unless it is the last, or has been written since. Returns whether it did. */
+    /**
+     * Deletes the oldest segment, unless it is the only one, or was modified after {@code timeMs}. Returns whether it
+     * did.
+     */
     boolean deleteFirstBefore(final long timeMs) throws IOException
     {
         if (bases.size() < 2 || fileOf(bases.first()).toFile().lastModified() >= timeMs)
@@ -161,7 +164,7 @@ final class SegmentLog implements AutoCloseable
         FileDates.postdate(fileOf(bases.lower(bases.last())), timeMs);
     }
 
-    /** Starts a segment. Recovery reads only the last one, so the others are durable first. */
+    /** Starts a new segment. The previous one is fsynced first, because recovery checks only the last segment. */
     void roll() throws IOException
     {
         sync();

@@ -4,19 +4,25 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Leaves out zero bytes, which are most of a report. A mask before each eight bytes marks the others. Stateless. */
+/**
+ * Compresses by omitting zero bytes, which make up most of a report. Each group of eight bytes is preceded by a bit
+ * mask of its non-zero bytes. Stateless.
+ */
 final class ZeroPacker
 {
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long LOW_BITS = 0x7F7F_7F7F_7F7F_7F7FL;
-    /** A product with it has the top bit of each byte in its own top byte. */
+    /** Multiplying by this gathers the top bits of all eight bytes into the top byte of the product. */
     private static final long GATHERING_FACTOR = 0x0002_0408_1020_4081L;
 
     private ZeroPacker()
     {
     }
 
-    /** It includes a word that {@link #pack} may overwrite after its result. */
+    /**
+     * The buffer size that {@link #pack} needs. It includes one extra word, because packing may write past the end of
+     * its result.
+     */
     static int maxPackedLength(final int length)
     {
         return length + length / Byte.SIZE + 1 + Long.BYTES;

@@ -114,7 +114,10 @@ public final class ApiKey
         return new ApiKey(key, credential, accountId, issued, permissions, newOptions, label);
     }
 
-    /** Only for a key that is being created or unsealed. Otherwise its holder could take another person's name. */
+    /**
+     * Sets the label. Call it only for a key that is being created or unsealed: if labels could change, a key's holder
+     * could take another person's name.
+     */
     public ApiKey labelled(final String text)
     {
         return new ApiKey(key, credential, accountId, issued, permissions, options, text);
@@ -126,7 +129,10 @@ public final class ApiKey
         return label;
     }
 
-    /** Withdraws all other permissions. The key keeps its {@link #name()}, and so stays the same person. */
+    /**
+     * Returns a copy with only the allowed permissions. The key keeps its {@link #name()}, and so still counts as the
+     * same person.
+     */
     ApiKey limitedTo(final Set<Permission> allowed)
     {
         final Set<Permission> kept = permissions();
@@ -146,8 +152,8 @@ public final class ApiKey
     }
 
     /**
-     * How the audit trail shows the key. The trail reaches Kafka and the database, and a key with READ opens its
-     * account's stream without a secret. So only the keys of staff that lack READ appear as they are.
+     * The key's name in the audit trail. The trail reaches Kafka and the database, and the id of a key with READ opens
+     * its account's stream without a secret. So only staff keys without READ appear under their real id.
      */
     public String name()
     {

@@ -21,7 +21,7 @@ import java.util.zip.InflaterInputStream;
 final class ApiKeyCodec
 {
     private static final List<KeyType> TYPES = List.of(KeyType.HMAC, KeyType.ED25519, KeyType.RSA);
-    /** A bit of the type's byte. */
+    /** A flag in the byte that holds the key type. */
     private static final int HAS_LABEL = 0x40;
     private static final int BINANCE_DIALECT = 1;
     private static final int ROUTE_SIGNATURE = 2;

@@ -40,9 +40,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The gateway's key file, which only its owner may read. It has the sealing keys, and API keys: all of them below
- * feature level 7, and from then on those to import or edit. Lookups are thread-safe. Changes are serialized, and block
- * until the file is fsynced; only then do they take effect.
+ * The gateway's key file, which only its owner may read. It holds the sealing keys and API keys. Below feature level 7
+ * it has all API keys; from then on it has the keys to import into the cluster or to edit. Lookups are thread-safe.
+ * Changes are serialized, and block until the file is fsynced; only then do they take effect.
  */
 public final class ApiKeyFile
 {
@@ -161,8 +161,8 @@ public final class ApiKeyFile
     }
 
     /**
-     * Returns the sealer for this file's sealing keys. The principal's secret is always the last of them, so that an
-     * exchange without the line has a sealing key too.
+     * Returns the sealer for this file's sealing keys. The principal's secret is always added as the last of them, so
+     * that there is a sealing key even if the file configures none.
      */
     public KeySealer sealer(final byte[] principalSecret)
     {
@@ -268,7 +268,7 @@ public final class ApiKeyFile
         replace(revoked, List.of());
     }
 
-    /** Removes and adds keys in one write, without telling the listeners. */
+    /** Removes and adds keys in one write, without notifying the listeners. */
     synchronized void replace(final Set<String> removed, final List<ApiKey> added) throws IOException
     {
         write(file, contentWith(removed, added), "." + ProcessHandle.current().pid() + ".new");

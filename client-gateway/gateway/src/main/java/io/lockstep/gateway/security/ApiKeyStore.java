@@ -21,16 +21,17 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The API keys that are in force at this gateway. The cluster's record of a key decides, even if it says that the key
- * is revoked. The key file decides for keys that the cluster does not know, which below feature level 7 is all of them.
- * It also stands in for an imported key that another gateway has sealed under a key that this one lacks. A key
- * whose record may lack an edit of the file is not in force.
+ * The API keys that are in force at this gateway. The cluster's record of a key takes precedence, including a
+ * revocation. The key file applies to keys that the cluster does not know, which below feature level 7 is all of them.
+ * The file is also the fallback for an imported key that another gateway has sealed with a sealing key that this
+ * gateway lacks. A key is not in force while an edit of the file may not have reached the cluster's record.
  * <p>
- * A key stays the same object until it changes, so a session can tell whether its key is still in force. Thread-safe.
+ * A key stays the same object until it changes, so a session can check by identity whether its key is still in force.
+ * Thread-safe.
  */
 public final class ApiKeyStore
 {
-    /** The last reason why a starting gateway accepts no key. */
+    /** The reason why a starting gateway still accepts no key after all other conditions are met. */
     public static final String NOT_RECONCILED = "the key file has not been compared with the cluster yet";
     public static final String LOCKED = "API keys are locked after a restore, until lockstep loss apply has run";
 
@@ -134,8 +135,9 @@ public final class ApiKeyStore
     }
 
     /**
-     * The file's key for a record that cannot be opened, or null. After any change the file may have the very secret or
-     * address list that the change was meant to end.
+     * The key file's version of a key whose record cannot be decrypted, or null. It is used only if the key is
+     * unchanged since its import. Otherwise the file may still have the secret or address list that the change was
+     * meant to withdraw.
      */
     private ApiKey standIn(final SealedKey sealed)
     {
@@ -283,7 +285,10 @@ public final class ApiKeyStore
         }
     }
 
-    /** For a key that was not found: throws a busy error if it is valid, so that its owner tries another gateway. */
+    /**
+     * Call it for a key that was not found. Throws a busy error if the key is valid but this gateway cannot decrypt it,
+     * so that its owner tries another gateway.
+     */
     public void requireReadable(final KeyDigest digest)
     {
         final SealedKey sealed = sealed(digest);
@@ -356,8 +361,8 @@ public final class ApiKeyStore
     }
 
     /**
-     * Brings an opened key up to the cluster's record, and announces the key that this replaces. The record is read
-     * under the map's lock, so a request cannot put back a key that an event has just voided.
+     * Updates a decrypted key to the cluster's record, and passes the replaced key to the listeners. The record is read
+     * under the map's lock, so a request cannot put back a key that an event has just invalidated.
      *
      * @param isNeeded whether to decrypt a key that no request has used yet.
      */

@@ -1,8 +1,9 @@
 package io.lockstep.gateway.security;
 
 /**
- * Whose behaviour an API key gets where Binance's differs from a released one. Each method names one difference, and is
- * true for Binance's side of it. The key's option is {@code dialect}, or {@code clientOrderIdRule}.
+ * Selects the behaviour of an API key where Binance differs from an earlier release of this exchange. Each method names
+ * one difference, and returns true for Binance's behaviour. The key's option is {@code dialect}, or {@code
+ * clientOrderIdRule}.
  */
 public enum Dialect
 {
@@ -56,7 +57,7 @@ public enum Dialect
         return BINANCE == this;
     }
 
-    /** An order that the status of its market or account has cancelled is EXPIRED. */
+    /** An order that was cancelled because the status of its market or account changed is reported as EXPIRED. */
     public boolean expiresOnStatusChange()
     {
         return BINANCE == this;
@@ -104,7 +105,7 @@ public enum Dialect
         return BINANCE == this;
     }
 
-    /** An error has Binance's code and text where those differ from the released ones. */
+    /** Errors use Binance's code and text where those differ from this exchange's earlier releases. */
     public boolean usesBinanceErrors()
     {
         return BINANCE == this;

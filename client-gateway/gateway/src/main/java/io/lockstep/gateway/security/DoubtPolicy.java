@@ -1,12 +1,15 @@
 package io.lockstep.gateway.security;
 
-/** The operator's decision on keys that a key file without a journal may have withdrawn. */
+/**
+ * The operator's decision on keys in doubt. A key is in doubt if an edit of the key file may have withdrawn it, and no
+ * journal exists to confirm that.
+ */
 public enum DoubtPolicy
 {
-    /** The gateway does not start, because either guess could stop a customer or serve a withdrawn key. */
+    /** The gateway does not start, because a wrong guess would either lock out a customer or accept a withdrawn key. */
     STOP,
-    /** Keys without a line stay valid. */
+    /** Keys that are missing from the key file stay valid. */
     KEEP,
-    /** This gateway rejects them. */
+    /** This gateway rejects the keys in doubt. */
     REJECT
 }

@@ -42,7 +42,8 @@ public final class FeedLookupSigner
     /** Appends the signature to a query string. */
     public String sign(final String text)
     {
-        // The prefix keeps a signature from ever being the response to a node's challenge.
+        // The prefix provides domain separation: a lookup signature can never be a valid response to a node's
+        // authentication challenge.
         final byte[] signature = key.onChallenge(("lockstep feed lookup " + text).getBytes(StandardCharsets.UTF_8));
         return text + "&signature=" + HexFormat.of().formatHex(signature);
     }
@@ -55,7 +56,8 @@ public final class FeedLookupSigner
         {
             return null;
         }
-        // A number above Long.MAX_VALUE turns negative, so its text differs below.
+        // A number above Long.MAX_VALUE becomes negative. It is then formatted differently, so the comparison below
+        // rejects it.
         final Query query = new Query(Long.parseUnsignedLong(fields.group(1)), Long.parseUnsignedLong(fields.group(2)),
             Long.parseUnsignedLong(fields.group(3)));
         return MessageDigest.isEqual(

@@ -6,7 +6,9 @@ import io.lockstep.gateway.model.keys.SealedKey;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the records with which keys entered the cluster, which itself keeps only the latest ones. */
+/**
+ * Finds the records with which keys were originally imported. The cluster itself keeps only each key's latest record.
+ */
 @FunctionalInterface
 public interface ImportHistory
 {

@@ -46,7 +46,10 @@ enum KeyAttribute
         return Stream.of(values()).map((attribute) -> attribute.fingerprint(key)).toList();
     }
 
-    /** 64 bits of a SHA-256. The API key, which the journal does not have, salts it. */
+    /**
+     * The first 64 bits of a SHA-256 of the attribute's value. It is salted with the API key, which the journal does
+     * not contain.
+     */
     long fingerprint(final ApiKey key)
     {
         return KeyDigest.of(key.key() + ' ' + text.apply(key)).high();

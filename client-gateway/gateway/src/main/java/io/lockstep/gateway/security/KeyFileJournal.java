@@ -19,9 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Remembers what the key file has said about each key, so that an edit can be told from a stale copy. A line has a
- * key's digest and the fingerprints of its attributes. A digest alone puts the key in doubt: it may have come from
- * this file, in an unknown state. Lines are only appended, so gateways can share a key file. Thread-safe.
+ * Records each state that a key has had in the key file, so that an edit can be distinguished from a stale copy of the
+ * file. A line has a key's digest and the fingerprints of its attributes. A line with only a digest marks the key as in
+ * doubt: it may have come from this file, in an unknown state. Lines are only appended, so gateways can share a key
+ * file. Thread-safe.
  */
 final class KeyFileJournal
 {
@@ -37,7 +38,7 @@ final class KeyFileJournal
     private volatile Path path;
     private boolean hasFlushed;
 
-    /** @param sparePath takes over for good once the usual path cannot be written. */
+    /** @param sparePath is used permanently once the usual path cannot be written. */
     KeyFileJournal(final Path usualPath, final Path sparePath) throws IOException
     {
         this.sparePath = sparePath;
@@ -46,7 +47,7 @@ final class KeyFileJournal
         wasEmptied = !isNew && 0 == Files.size(path);
         if (!isNew)
         {
-            // A crash may have torn a line. Nothing was done on the strength of such a line.
+            // Skip any line that a crash has torn. That is safe, because no action was based on such a line.
             Files.readAllLines(path, StandardCharsets.ISO_8859_1).stream().filter(LINE.asMatchPredicate())
                 .forEach((line) -> put(KeyDigest.parse(line, 0),
                 Stream.of(line.split(" ")).skip(1).map(HexFormat::fromHexDigitsToLong).toList()));
@@ -64,7 +65,10 @@ final class KeyFileJournal
         return isNew;
     }
 
-    /** Whether an operator has emptied it since the last start, to keep keys without their lines. */
+    /**
+     * Whether an operator has truncated the journal since the last start. That is how operators keep keys valid that
+     * are missing from the key file.
+     */
     boolean wasEmptied()
     {
         return wasEmptied;
@@ -75,7 +79,10 @@ final class KeyFileJournal
         return Collections.unmodifiableSet(histories.keySet());
     }
 
-    /** The fingerprints of each state that the key had in the file, oldest first. Empty in doubt, null if unknown. */
+    /**
+     * The fingerprints of each state that the key had in the file, oldest first. Empty for a key in doubt, and null for
+     * an unknown key.
+     */
     List<List<Long>> history(final KeyDigest digest)
     {
         return histories.get(digest);
@@ -112,14 +119,15 @@ final class KeyFileJournal
     /**
      * Makes the recorded states durable.
      *
-     * @throws IOException if a journal exists and lacks them, because the next start would trust it.
+     * @throws IOException if a journal exists but the states cannot be written, because the next start would trust the
+     *     incomplete journal.
      */
     synchronized void flush() throws IOException
     {
         final boolean exists = Files.exists(path);
         if (unwritten.isEmpty() && (isNew || wasEmptied) && !hasFlushed)
         {
-            // So that only an operator leaves a journal without a byte.
+            // Write at least a newline, so that an empty journal always means that an operator has truncated it.
             unwritten.append('\n');
         }
         try
@@ -130,7 +138,7 @@ final class KeyFileJournal
             }
             else if (exists && !unwritten.isEmpty())
             {
-                // The newline ends a torn line.
+                // The leading newline terminates a line that a crash may have torn.
                 Files.writeString(path, "\n" + unwritten, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
             }
         }
@@ -138,7 +146,8 @@ final class KeyFileJournal
         {
             moveToSparePath(exists, ex);
         }
-        // Later lines alone would make a journal that lacks keys.
+        // Set this even if no journal could be created. One that is created later would have only the later lines, and
+        // so lack keys.
         hasFlushed = true;
         unwritten.setLength(0);
     }

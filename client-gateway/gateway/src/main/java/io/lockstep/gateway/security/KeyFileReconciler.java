@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  */
 public final class KeyFileReconciler
 {
-    /** A revocation is final, and a larger deletion is more likely a wrong file. */
+    /**
+     * The most keys that one edit of the file may revoke. A revocation is final, and a larger deletion more likely
+     * means that the wrong file was deployed.
+     */
     static final int MAX_DELETED_KEYS = 100;
 
     private static final Decision AGREED = new Decision(Action.NONE, null, null);
@@ -33,7 +36,7 @@ public final class KeyFileReconciler
     private final KeyFileJournal journal;
     private final KeySealer sealer;
     private final KeyReplica replica;
-    /** The file's keys that need no more work. From then on they follow the cluster. */
+    /** The file's keys that are fully reconciled. From then on the cluster's record applies to them. */
     private final Map<KeyDigest, ApiKey> settled = new ConcurrentHashMap<>();
     /** The imported states of keys that seemed edited at a start without a journal. */
     private final Map<KeyDigest, ApiKey> imported = new ConcurrentHashMap<>();
@@ -77,7 +80,10 @@ public final class KeyFileReconciler
         });
     }
 
-    /** Reads the key file's source, whose edits {@link #recordNewKeys} then copies. */
+    /**
+     * Reads the key file's source, such as a container's secret. {@link #recordNewKeys} then copies the source's edits
+     * into the key file.
+     */
     public void follow(final Path sourcePath) throws IOException
     {
         source = new KeySourceMerger(sourcePath, file);
@@ -157,7 +163,10 @@ public final class KeyFileReconciler
             .filter((key) -> null == file.find(key.digest()) && null == journal.history(key.digest())).count();
     }
 
-    /** Release 0.6.0 rewrites the file at each revocation, so its time alone does not prove an edit. */
+    /**
+     * Looks up the imported state of keys that have changed in the cluster and conflict with the file. The file's
+     * modification time does not prove an edit, because release 0.6.0 rewrites the file at each revocation.
+     */
     private void findImports(final List<SealedKey> records)
     {
         final Set<KeyDigest> changed = records.stream().filter((key) -> SealedKey.IMPORTED_VERSION != key.version())
@@ -179,8 +188,9 @@ public final class KeyFileReconciler
     }
 
     /**
-     * An import does not name its file, so any key that arrived before this file's last change may have been in it.
-     * But a file that has lost all of them was tidied as 0.6.0's manual advises.
+     * The cluster's keys that may have been deleted from this file. An import does not record its file, so any key that
+     * arrived before this file's last change may have been in it. If the file has none of them left, it is assumed to
+     * have been cleaned up as the 0.6.0 manual advises, and the result is empty.
      */
     private List<SealedKey> mayBeDeleted(final List<SealedKey> oldestFirst)
     {
@@ -191,7 +201,8 @@ public final class KeyFileReconciler
         {
             final SealedKey sealed = oldestFirst.get(i);
             final ApiKey ofFile = file.find(sealed.digest());
-            // A rotated key has lost the time of its arrival, but has kept its place.
+            // A rotation overwrites a key's issue time, but not its position in the list. So a time that is out of
+            // order reveals a rotation.
             final boolean isRotated = sealed.issuedTimeNs() > arrivalTimeNs;
             if (sealer.hasSealingKeyOf(sealed))
             {
@@ -221,7 +232,10 @@ public final class KeyFileReconciler
         }
     }
 
-    /** Whether a deletion is more likely a wrong file, or the tidying that 0.6.0's manual advised. */
+    /**
+     * Whether missing keys more likely mean a wrong file, or the clean-up that the 0.6.0 manual advised, than an
+     * intended revocation.
+     */
     static <K> boolean looksLost(final List<K> deleted, final List<K> kept, final Predicate<K> isTrader)
     {
         return deleted.size() > MAX_DELETED_KEYS || kept.isEmpty() ||
@@ -274,7 +288,7 @@ public final class KeyFileReconciler
         else if (null == journal.history(digest) ||
             Action.REJECT == decision.action() && SealedKey.IMPORTED_VERSION == sealed.version())
         {
-            // So that sealing the key again, which is a change of it, does not end the rejection.
+            // Journal the doubt, so that the key stays rejected even after resealing has changed its record.
             journal.recordDoubt(digest);
         }
         return decision;
@@ -302,7 +316,8 @@ public final class KeyFileReconciler
 
     private Decision decideAbsent(final KeyDigest digest, final SealedKey sealed)
     {
-        // Without a journal, only the first pass tells. In this order, because it journals a doubt before it ends.
+        // Without a journal, a doubt can be detected only during the first pass. Evaluate this before reading the
+        // history, because that pass journals each doubt before it ends.
         final boolean isInDoubt = journal.isNew() && !hasBegun && null != sealed && !isCreatedByApi(sealed);
         final List<List<Long>> history = journal.history(digest);
         if (null != history && !history.isEmpty())
@@ -347,7 +362,8 @@ public final class KeyFileReconciler
             else if (attribute.fingerprint(ofCluster) != earlier.get(earlier.size() - 1) ||
                 KeyAttribute.DIALECT != attribute && earlier.contains(value))
             {
-                // Both have changed, or the file is back at a value that was withdrawn, as an old copy would be.
+                // A conflict: both the file and the cluster have changed, or the file has reverted to a withdrawn
+                // value, as a stale copy would.
                 conflict = attribute.words();
             }
             else if (KeyAttribute.ACCOUNT == attribute)
@@ -381,7 +397,8 @@ public final class KeyFileReconciler
         }
         // The version of a changed key is the time of the change.
         final boolean mayBeLater = isInDoubt || file.modifiedTimeNs() > sealed.version();
-        // A later change of something else, such as the sealing key, must not hide a new restriction.
+        // Also compare with the issue time, so that a later unrelated change, such as resealing, does not hide a new
+        // restriction.
         final boolean mayBeNew = mayBeLater || file.modifiedTimeNs() > sealed.issuedTimeNs();
         return switch (attribute)
         {

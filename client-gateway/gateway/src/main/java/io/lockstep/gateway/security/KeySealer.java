@@ -34,7 +34,10 @@ public final class KeySealer
 
     private static final String HMAC = "HmacSHA256";
     private static final byte FORMAT = 1;
-    /** For a key with withdrawn permissions or a label. Release 0.6.0 would misread it, so it must not open it. */
+    /**
+     * The format of a key with withdrawn permissions or a label. Release 0.6.0 would misread such a key, so the
+     * different format stops it from opening the key.
+     */
     private static final byte EXTENDED_FORMAT = 2;
     private static final int ID_OFFSET = 1;
     private static final int NONCE_OFFSET = ID_OFFSET + Integer.BYTES;
@@ -51,7 +54,8 @@ public final class KeySealer
     {
         static SealingKey of(final byte[] secret)
         {
-            // The secret is the message here, not the key. It may be a principal's, which also answers any challenge.
+            // Use the secret as the HMAC message, not as the key. It may be a principal's secret, which is the HMAC key
+            // for answering arbitrary challenges.
             final byte[] root = hmac(ascii("lockstep sealing key"), secret);
             return new SealingKey(
                 ByteBuffer.wrap(hmac(root, ascii("id"))).getInt(), new SecretKeySpec(hmac(root, ascii("seal")), "AES"),
@@ -94,7 +98,7 @@ public final class KeySealer
         return seal(key).length <= MAX_SEALED_LENGTH;
     }
 
-    /** Returns null if none of the sealing keys has sealed exactly this key. */
+    /** Decrypts a key. Returns null unless one of the sealing keys has sealed exactly this key. */
     public ApiKey open(final SealedKey key)
     {
         final SealingKey sealingKey = sealingKeyOf(key);
@@ -126,7 +130,7 @@ public final class KeySealer
         return null != sealingKeyOf(key);
     }
 
-    /** Whether the key is sealed under one of the sealing keys that only open. */
+    /** Whether the key is sealed with a sealing key that this gateway uses only for decryption. */
     public boolean needsResealing(final SealedKey key)
     {
         return hasSealingKeyOf(key) && keys.get(0) != sealingKeyOf(key);
@@ -148,7 +152,10 @@ public final class KeySealer
         return digest + HexFormat.of().formatHex(proof, 0, KeyDigest.HEX_LENGTH / 2);
     }
 
-    /** The API key that a request creates. Every gateway derives the same one, so it can answer a copy. */
+    /**
+     * The API key that a request creates. Every gateway derives the same one, so any gateway can answer a resend of the
+     * request.
+     */
     public String apiKeyFor(final long requestHigh, final long requestLow)
     {
         return HexFormat.of().formatHex(hmac(

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Finds the keys that a key file's source may have been edited to withdraw, before any gateway has followed it.
- * Not thread-safe.
+ * Finds the keys that may have been withdrawn by an edit of the key file's source, made before any gateway began to
+ * track that source. Not thread-safe.
  */
 final class KeySourceAuditor
 {
@@ -48,7 +48,7 @@ final class KeySourceAuditor
             .filter((key) -> mayDateFrom(Math.max(sourceTimeNs, copyImportedNs), cluster.find(key.digest()))).toList();
     }
 
-    /** A changed key may have lost the time of its import. */
+    /** Whether the key is unchanged since its import. Only then is its issue time sure to be the time of the import. */
     private static boolean isAsImported(final SealedKey key)
     {
         return null != key && !key.isRevoked() && SealedKey.IMPORTED_VERSION == key.version();
@@ -59,7 +59,7 @@ final class KeySourceAuditor
         return isAsImported(key) ? key.issuedTimeNs() <= timeNs : null == key || !key.isRevoked();
     }
 
-    /** The cluster's keys whose lines were tidied away, as 0.6.0's manual advises. */
+    /** The cluster's keys whose lines were removed from the key file as a clean-up, as the 0.6.0 manual advises. */
     private Collection<ApiKey> withoutLine(final ApiKeyFile source)
     {
         final Map<KeyDigest, ApiKey> keys = new LinkedHashMap<>();

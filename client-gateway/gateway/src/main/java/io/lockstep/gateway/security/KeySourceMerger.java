@@ -59,7 +59,8 @@ final class KeySourceMerger
             source.all().stream().filter((key) -> !key.isSameAs(base.find(key.key())))
                 .forEach((key) -> mergeEdit(base.find(key.key()), key, null != cluster.find(key.digest())));
         }
-        // An emptied journal must stay so until the lines are gone, or a repetition would revoke their keys.
+        // Keep a truncated journal empty until the lines are removed from the file. Otherwise a retry after a crash
+        // would revoke their keys.
         if (!journal.wasEmptied())
         {
             journal.flush();
@@ -95,7 +96,10 @@ final class KeySourceMerger
         }
     }
 
-    /** A source that has lost all keys was tidied, as 0.6.0's manual advises. */
+    /**
+     * Handles the first start with a source. A source without any keys is assumed to have been cleaned up, as the 0.6.0
+     * manual advises, so it withdraws nothing.
+     */
     private void begin(final SealedKeys cluster, final KeySourceAuditor auditor, final DoubtPolicy policy)
     {
         doubt(0 == source.size() ? List.of() : auditor.withdrawnBy(source, sourceTimeNs).stream()
@@ -123,7 +127,8 @@ final class KeySourceMerger
 
     private void doubt(final List<ApiKey> keys, final SealedKeys cluster, final DoubtPolicy policy)
     {
-        // A rejected key loses its lines, which are the only copy of a key that the cluster lacks.
+        // Rejecting a key deletes its lines from the file. If the cluster lacks the key, they are its only copy, so it
+        // must not be rejected.
         final boolean canReject = keys.stream().allMatch((key) -> null != cluster.find(key.digest()));
         if (!keys.isEmpty() && !(DoubtPolicy.REJECT == policy && canReject))
         {
@@ -170,13 +175,14 @@ final class KeySourceMerger
         }
         else if (null != own || isInCluster && !isJournaled)
         {
-            // Lines that were only tidied away return. Those of a key that was revoked in the file must not.
+            // Restore the lines of a key that were removed only as a clean-up. A key that was revoked in the file must
+            // not be restored.
             final ApiKey before = null == own ? old : own;
             if (!isJournaled)
             {
                 if (null == own)
                 {
-                    // First, because a journaled key without lines counts as deleted.
+                    // Add the lines before journaling the key, because a journaled key without lines counts as deleted.
                     UncheckedIo.run(() -> file.add(old));
                 }
                 journal.record(before);

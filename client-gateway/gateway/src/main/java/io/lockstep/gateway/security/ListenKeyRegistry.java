@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Resolves listen keys: bearer tokens for an account's user data stream, so they are long and unpredictable. Each API
- * key has its own, so revoking an API key closes no other key's stream. A listen key expires an hour after its last
- * renewal. The cluster has the listen keys of the API keys that it stores. This class issues the others, which only
- * this gateway knows. Thread-safe.
+ * Resolves listen keys. They are bearer tokens for an account's user data stream, so they are long and unpredictable.
+ * Each API key has its own, so revoking an API key closes no other key's stream. A listen key expires an hour after its
+ * last renewal. For an API key that the cluster stores, the cluster also holds the listen key. For any other API key
+ * this class issues it, and only this gateway knows it. Thread-safe.
  */
 public final class ListenKeyRegistry
 {

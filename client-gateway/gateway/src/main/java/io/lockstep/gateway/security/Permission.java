@@ -13,6 +13,9 @@ public enum Permission
     ADMIN,
     /** Read the back office: every account, the reference data and the audit trail. It changes nothing. */
     SUPPORT,
-    /** Trade the key's own account over SBE, at the nodes. Such a key has no other permission, and is in no file. */
+    /**
+     * Trade the key's own account over SBE, directly at the nodes. Such a key has no other permission, and is never
+     * stored in a key file.
+     */
     SBE
 }

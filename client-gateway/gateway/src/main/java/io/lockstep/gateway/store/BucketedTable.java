@@ -25,7 +25,10 @@ record BucketedTable(String name, String ownerColumn, String idColumn, String co
         return rows(store, owner, fromId, lastId, isAscending, TradeIdGaps.NONE);
     }
 
-    /** @param gaps the eras that lie in one are skipped. Each would cost a query, and a gap spans thousands. */
+    /**
+     * @param gaps ranges of unused ids. Eras that lie within a gap are skipped, because each would cost a query, and a
+     *     gap spans thousands.
+     */
     Iterator<Row> rows(
         final StoreSession store,
         final Number owner,

@@ -94,7 +94,10 @@ final class CompactOrderHistory implements OrderHistory, StoredChainReader.Order
         return new HistoryQuery(instrumentId, HistoryQuery.ANY_ORDER, 0, 0, Long.MAX_VALUE, false, isOldestFirst, 1);
     }
 
-    /** A client that polls names the id after its last trade, which may not exist yet. */
+    /**
+     * The time of a trade, or else of the trade before it. A polling client asks for the id after its last trade, which
+     * may not exist yet.
+     */
     private long tradeTimeNs(final long tradeId)
     {
         return tradeId <= 0 ? 0 :
@@ -347,7 +350,8 @@ final class CompactOrderHistory implements OrderHistory, StoredChainReader.Order
             lists.stream().filter((list) -> !isByName || clientListId.equals(list.clientId())).toList(), dropped);
         if (isByName && found.isEmpty() && !lists.isEmpty())
         {
-            // The index has only the latest list with this id, and an earlier one may have ended.
+            // Fall back to a scan. The index has only the latest list with this id, which did not match, but an earlier
+            // one may have closed.
             found = lists(accountId, HistoryQuery.newest(HistoryQuery.EVERYWHERE, 1), clientListId, dropped);
         }
         return found.isEmpty() ? null : found.get(0);

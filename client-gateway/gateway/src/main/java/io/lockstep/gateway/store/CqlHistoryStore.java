@@ -139,7 +139,8 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
             final QueryTimeout timeout = new QueryTimeout(clock);
             if (positions.compactSeq() < positions.mainSeq())
             {
-                // The position outlives tables that were emptied after a change of layout. This throws if they were.
+                // The stored position remains even if the compact tables were emptied after a change of layout. This
+                // call throws in that case.
                 OpenWindowCache.windowSeq(new PageStore(store, timeout), positions.compactSeq());
             }
             return StoredTransferReader.find(store, accountId, assetId, query, filter, dropped, timeout);
@@ -183,7 +184,8 @@ public final class CqlHistoryStore implements HistoryStore, AutoCloseable
     @Override
     public TrailCoverage trailCoverage(final long chainId)
     {
-        // Coverage is written along with its rows, and progress after them.
+        // Cap the coverage at the progress. The bridge writes coverage together with its rows, but progress only after
+        // they are stored.
         final long progressSeq = requireProgress(new Dropped(chainId, 0, 0));
         final TrailCoverage coverage = new StoredTrailReader(store).coverage();
 

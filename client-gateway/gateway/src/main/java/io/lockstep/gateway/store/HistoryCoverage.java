@@ -32,7 +32,7 @@ record HistoryCoverage(long sinceSeq, Instant since)
 
     /**
      * As {@link #require}, for deposits and withdrawals. The compact layout writes them without the order tables, and
-     * then only the audit trail's coverage vouches for them.
+     * in that case only the audit trail's coverage shows that they are complete.
      */
     static HistoryCoverage requireMovements(
         final StoreSession store, final long progressEventSeq, final long eventSeq, final boolean hasCompact)

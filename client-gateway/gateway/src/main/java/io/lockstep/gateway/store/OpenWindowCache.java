@@ -22,7 +22,7 @@ final class OpenWindowCache
 
     private SoftReference<List<Entry>> cached = new SoftReference<>(null);
 
-    /** An event with what queries select it by, so that they need not decode the whole window. */
+    /** An event together with the fields that queries filter on, so that a query need not decode the whole window. */
     record Entry(
         byte[] event,
         long eventSeq,
@@ -64,7 +64,8 @@ final class OpenWindowCache
         {
             final Entry last = known.get(count - 1);
             final List<Entry> more = read(pages, last.eventSeq, lastSeq);
-            // An event ends with the hash of all before it. Another hash means that a restore has replaced them.
+            // Each event ends with the chain hash of all earlier events. If the bytes differ, a restore has replaced
+            // the cached events.
             if (Arrays.equals(last.event, more.get(0).event))
             {
                 final List<Entry> events = new ArrayList<>(count + more.size());

@@ -32,8 +32,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Finds orders and lists by id in the compact layout. An order is the result of its own events, and of those of its
- * list, in the projection that also builds the read model. An instance serves one query.
+ * Finds orders and lists by id in the compact layout. It rebuilds an order by replaying the events of the order and of
+ * its list through the projection that also builds the read model. An instance serves one query.
  */
 final class OrderReplayer
 {
@@ -141,7 +141,8 @@ final class OrderReplayer
         };
         scanner.pages().buckets(CompactTable.ORDER_PAGES, buckets).stream()
             .filter((page) -> page.key().last() < scanner.windowSeq()).forEach((page) -> page.events().forEach(reader));
-        // A later window may have replaced an update. Its order was still open then, so no closed order is affected.
+        // A later window may have overwritten an update row. Its order was then still open, so no closed order is
+        // affected.
         scanner.pages().buckets(CompactTable.ORDER_UPDATES, buckets)
             .forEach((update) -> add(events.get(update.key().last() / 2), update.events().get(0)));
         scanner.openWindow((entry) -> events.containsKey(entry.orderId()) || events.containsKey(entry.otherOrderId()))
@@ -178,7 +179,10 @@ final class OrderReplayer
             this.orderId = orderId;
         }
 
-        /** Leaves out what the wide tables lack: the book, the session, and nanoseconds of a pending order's start. */
+        /**
+         * Returns the order without the data that the wide tables lack: its state in the book, its session, and the
+         * nanoseconds of a pending order's start.
+         */
         private OrderView stored()
         {
             final OrderTerms terms = order.terms();

@@ -204,7 +204,10 @@ final class PageScanner
         return Iterators.inOrder(neededSeq < windowSeq ? List.of() : openWindow(filter), isAscending);
     }
 
-    /** Pages overlap if a skipped event was written later, because that shifts the ends of full pages. */
+    /**
+     * Removes duplicate events. Pages can overlap if a skipped event was written later, because that shifts the
+     * boundaries of full pages.
+     */
     private Iterator<byte[]> once(final boolean isAscending, final Iterator<byte[]> events)
     {
         final MutableLong last = new MutableLong(Long.MIN_VALUE);

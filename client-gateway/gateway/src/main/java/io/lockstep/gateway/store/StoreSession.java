@@ -97,7 +97,8 @@ final class StoreSession implements AutoCloseable
         final List<InetSocketAddress> addresses = contacts.get();
         try
         {
-            // A request runs several queries in turn, and each that meets a slow node waits for the speculative one.
+            // Keep the speculative retry delay short. A request runs several queries in sequence, and each query that
+            // hits a slow node waits for that delay.
             final ProgrammaticDriverConfigLoaderBuilder options = CqlSessionFactory
                 .speculativeOptions(TIMEOUT, Duration.ofMillis(100))
                 .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, PAGE_ROWS)

@@ -21,7 +21,10 @@ final class StoredChainReader
     static final int MAX_READS = 100;
     static final int MAX_CHAINS = 10_000;
 
-    /** A search of an account's events by time, and the row that it finds. It takes more beyond 100,000 events. */
+    /**
+     * The reads that are charged for one search of an account's events by time, including the row that it finds. Beyond
+     * 100,000 events the search needs more.
+     */
     private static final int SEARCH_READS = 20;
     private static final String CHAIN_ORDER_ID = OrderField.CHAIN_ORDER_ID.column;
 
@@ -60,7 +63,10 @@ final class StoredChainReader
         this.store = store;
     }
 
-    /** Returns the argument unless it is the id of a chain's first order. Throws a busy error if the reads run out. */
+    /**
+     * Returns the id of the chain's last order, or the argument itself if that is not the id of a chain's first order.
+     * Throws a busy error if the query's read budget runs out.
+     */
     long lastOrderId(final long chainOrderId, final QueryTimeout timeout)
     {
         return lastOrderId(new WideOrders(), chainOrderId, timeout);
@@ -94,7 +100,7 @@ final class StoredChainReader
             {
                 break;
             }
-            // A replacement through another API than FIX begins a chain of its own.
+            // A replacement made through an API other than FIX begins a new chain, so this chain ends before it.
             reached = chainOrderId == orders.linkOf(last).chainOrderId() ?
                 new Progress(nextId, false) : new Progress(reached.orderId(), true);
             remember(chainOrderId, reached);

@@ -53,8 +53,9 @@ record StoredPositions(long mainSeq, long compactSeq)
     }
 
     /**
-     * Returns whether the compact layout answers a query, or else the wide one. Throws if neither can. A compact layout
-     * that trails the main position is omitted or being filled, so it is the second choice.
+     * Returns true if the compact layout should answer a query, and false for the wide one. Throws if neither can. A
+     * compact layout that lags behind the main position is either disabled or still being filled, so it is the second
+     * choice.
      *
      * @param requireWide throws unless the wide tables are complete up to the main position.
      */

@@ -42,7 +42,8 @@ final class StoredTrailReader
 
     Iterator<RejectedCommand> rejects(final long accountId, final long lastSeq)
     {
-        // The gateway may be upgraded before the bridge adds these columns. No account has the id 0.
+        // Probe for the columns, because the gateway may be upgraded before the bridge adds them. Account id 0 does not
+        // exist, so the probe reads no rows.
         final boolean hasTerms =
             store.select("* FROM KS.rejected_commands WHERE user_id = ? AND bucket = ?", 0L, 0L).hasColumn("side");
         final BucketedTable rejects = new BucketedTable(
@@ -71,7 +72,7 @@ final class StoredTrailReader
         {
             return Iterators.map(rows, this::eventOf);
         }
-        // An account's rows only point to commands, and several may point to the same.
+        // An account's rows only point to commands, and several rows may point to the same command.
         final MutableLong readFromSeq = new MutableLong(Long.MAX_VALUE);
 
         return Iterators.flatMap(rows, (row) ->
@@ -83,7 +84,10 @@ final class StoredTrailReader
         });
     }
 
-    /** Reads a command's events, newest first. Few follow the last one that names an account. */
+    /**
+     * Reads a command's events, newest first. The read can be bounded, because only a few events follow the command's
+     * last event that names an account.
+     */
     private Iterator<AuditEvent> eventsOf(final long commandSeq, final long namingSeq, final long lastSeq)
     {
         final long maxEventsAfter = 8;

@@ -20,7 +20,8 @@ record TradeIdGaps(List<Gap> gaps)
     static TradeIdGaps read(final StoreSession store)
     {
         final List<Gap> gaps = new ArrayList<>();
-        // A bridge of an earlier release does not create the table. It cannot have passed a restore either.
+        // A bridge of an earlier release does not create the table. Such a bridge cannot have processed a restore
+        // either, so there are no gaps.
         if (store.hasTable("trade_id_gaps"))
         {
             store.select("last_trade_id, next_trade_id FROM KS.trade_id_gaps WHERE id = ?", 0)

@@ -56,7 +56,7 @@ public record BookLevels(long lastUpdateId, List<Level> bids, List<Level> asks)
         return new BookLevels(lastUpdateId, first(bids, limit), first(asks, limit));
     }
 
-    /** A copy, so that a subscriber to few levels does not retain many. */
+    /** Copies the first levels, so that a subscriber to a few levels does not keep the whole list alive. */
     private static List<Level> first(final List<Level> levels, final int limit)
     {
         return levels.size() <= limit ? levels : List.copyOf(levels.subList(0, limit));

@@ -32,7 +32,8 @@ final class LevelDeltaCounter
         final long after = before + quantityDelta;
         if (((before ^ after) & (quantityDelta ^ after)) < 0)
         {
-            // A sum that has overflowed may return to 0, although the level has changed.
+            // On overflow, record the change now, because the wrapped sum could return to 0 although the level has
+            // changed.
             move(price, after);
         }
     }

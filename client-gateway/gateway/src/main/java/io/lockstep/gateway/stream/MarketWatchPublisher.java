@@ -16,7 +16,10 @@ final class MarketWatchPublisher
     private final WatchGroup ofBestPrices = new WatchGroup();
     private final WatchGroup ofBestLevels = new WatchGroup();
     private final WatchGroup ofChanges = new WatchGroup();
-    /** They get their first book at the next tick. So they share one copy, and the next changes start exactly there. */
+    /**
+     * New watches, which get their first book at the next tick. They thus share one copy of the book, and their first
+     * changes start exactly from it.
+     */
     private final WatchGroup starting = new WatchGroup();
     private final List<WatchGroup> groups = List.of(ofTrades, ofBestPrices, ofBestLevels, ofChanges, starting);
     private List<TradeView> trades = new ArrayList<>();

@@ -48,7 +48,7 @@ public final class StreamPublisher implements ModelObserver
     private final TickerStreams tickers;
     private final Map<Integer, MarketStreams> markets = new TreeMap<>();
     private final Map<String, MarketStreams> marketsByName = new HashMap<>();
-    /** As {@link #markets}, for the lookup at each event. */
+    /** The same streams as {@link #markets}, by instrument id, for the lookup at each event. */
     private final Int2ObjectHashMap<MarketStreams> marketsById = new Int2ObjectHashMap<>();
     private final List<MarketStreams> changed = new ArrayList<>();
     private final Runnable commandPublication = this::publishCommand;

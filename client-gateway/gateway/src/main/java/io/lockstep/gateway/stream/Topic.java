@@ -38,7 +38,7 @@ public final class Topic
         return timeUnit;
     }
 
-    /** Only an account's stream depends on it. */
+    /** The dialect of the topic's messages. Only account streams depend on it. */
     Dialect dialect()
     {
         return dialect;

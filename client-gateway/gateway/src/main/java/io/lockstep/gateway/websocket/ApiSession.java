@@ -87,7 +87,7 @@ final class ApiSession
         return !message.named().containsKey(API_KEY) && isLoggedOn() ? key.key() : text(message, API_KEY);
     }
 
-    /** That of the key that last signed a session method. */
+    /** The dialect of the key that last signed a session method. */
     Dialect dialect()
     {
         return dialect;

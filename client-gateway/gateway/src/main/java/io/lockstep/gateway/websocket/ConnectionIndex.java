@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The connections that read with each API key or listen key. The cluster agent's thread ends keys, so it must not
- * visit any other connection. A connection leaves the index when it closes. Thread-safe.
+ * Indexes connections by the API key or listen key that they read with. Keys are invalidated on the cluster agent's
+ * thread, which must not spend time on unaffected connections. A connection leaves the index when it closes.
+ * Thread-safe.
  *
  * @param <K> identifies a key.
  */
@@ -42,7 +43,7 @@ final class ConnectionIndex<K>
         }
     }
 
-    /** Tells a key's connections that it has ended. */
+    /** Notifies a key's connections that the key is no longer valid. */
     void end(final K key)
     {
         entriesOf(key).forEach((entry) -> entry.onEnd().run());

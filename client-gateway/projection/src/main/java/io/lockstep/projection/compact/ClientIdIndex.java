@@ -23,7 +23,7 @@ public final class ClientIdIndex
 {
     private static final int FAN_OUT_BITS = 4;
     private static final int FIRST_SHARD_BITS = 5;
-    /** Each level copies one partition in 2 to this power events. */
+    /** Each level copies one partition every 2^TICK_BITS events. */
     private static final int TICK_BITS = 13;
     private static final int MAX_ENTRY_BYTES = Long.BYTES + 3 * 10;
 
@@ -31,7 +31,7 @@ public final class ClientIdIndex
     {
     }
 
-    /** What a client id is unique in. */
+    /** Identifies a client id: its hash, and the account and instrument within which it is unique. */
     public record Name(long hash, long accountId, int instrumentId)
     {
     }
@@ -121,7 +121,10 @@ public final class ClientIdIndex
         return ids;
     }
 
-    /** Returns the partitions to copy when the window of these events closes. Each follows those that feed it. */
+    /**
+     * Returns the partitions to copy when the window of these events closes. Each comes after the partitions that are
+     * copied into it.
+     */
     static List<CompactKey> due(final long windowSeq, final long nextWindowSeq)
     {
         final List<CompactKey> partitions = new ArrayList<>();

@@ -65,8 +65,8 @@ public final class CompactLayout
     }
 
     /**
-     * A small account's fills share a page with its orders, which halves its rows. A busy account's have their own
-     * lane, so that a reader of fills need not pass its quotes.
+     * A small account's fills share a page with its orders, which halves its rows. A busy account's fills have their
+     * own lane, so that a reader of fills need not scan its quotes.
      */
     public static long laneOf(final int instrumentId, final long bucket, final boolean isFill)
     {

@@ -18,8 +18,9 @@ import io.lockstep.sbe.event.TradeDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A flyweight that tells which orders and accounts an event concerns. Side 0 is an event's only order, or the buyer's,
- * the replacing or the taker's. Side 1 is the seller's, the replaced or the maker's. Not thread-safe.
+ * A flyweight that extracts the orders and accounts that an event concerns. Side 0 is the event's only order, or else
+ * the buyer's order, the replacement or the taker. Side 1 is the seller's order, the replaced order or the maker. Not
+ * thread-safe.
  */
 public final class EventKeys
 {

@@ -107,7 +107,10 @@ final class Window
         }
     }
 
-    /** An order can be filled and moved without end. The latest of each has all that counts, and so replaces it. */
+    /**
+     * An order can have any number of fills and moves. The latest fill and the latest move carry all the state that
+     * matters, so each overwrites the previous one.
+     */
     private void addToOrders(final EventKeys keys, final byte[] event)
     {
         if (keys.isPlacement())

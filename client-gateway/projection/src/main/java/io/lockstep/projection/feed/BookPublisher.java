@@ -31,7 +31,10 @@ final class BookPublisher implements OrderListener
     private final PublicBooks books;
     private final PacketWriter packets;
     private OrderView arriving;
-    /** The icebergs whose shown part the running auction has renewed. Each is at the front of the best level. */
+    /**
+     * The icebergs whose displayed quantity the running auction has replenished. Each is at the front of the best
+     * level.
+     */
     private OrderView auctionBid;
     private OrderView auctionAsk;
 
@@ -71,7 +74,10 @@ final class BookPublisher implements OrderListener
         openOrders.remove(order);
     }
 
-    /** Quantities alone are ambiguous: an iceberg's next part may be as large as the last, yet loses its place. */
+    /**
+     * A change of displayed quantity is not enough to go by: an iceberg's next slice may be as large as the last, yet
+     * it loses its queue priority.
+     */
     @Override
     public void onDisplayed(final OrderView order, final long quantityBefore, final long quantityAfter)
     {
@@ -144,7 +150,10 @@ final class BookPublisher implements OrderListener
         }
     }
 
-    /** An auction fills hidden quantity too. What remains of an iceberg keeps its place, and shows a whole part. */
+    /**
+     * An auction fills hidden quantity too. The remainder of an iceberg keeps its queue priority, and displays a full
+     * slice.
+     */
     private void onAuctionFill(final OrderView order, final TradeDecoder trade)
     {
         final boolean isBid = Side.BUY == order.side();

@@ -111,7 +111,9 @@ final class FeedStateCodec
             InstrumentStatus.get(in.readShort()), in.readUTF());
     }
 
-    /** Writes the owner, and the fields that decide what an order shows. Client order ids and times stay out. */
+    /**
+     * Writes the owner, and the fields that determine what an order displays. Client order ids and times are omitted.
+     */
     static void write(final DataOutput out, final OrderView order) throws IOException
     {
         out.writeLong(order.orderId());

@@ -73,7 +73,8 @@ public final class FeedTranslator
                 translator.books.add(copy, false);
             }
         }
-        // The last command may itself have begun a session, whose sequence is further on.
+        // Add 1 ns to get a distinct session id. The last command may itself have begun a session at this time, with a
+        // higher sequence.
         translator.beginSession(timeNs + 1);
 
         return translator;
@@ -224,7 +225,7 @@ public final class FeedTranslator
         {
             case GENESIS_RECORDED, ASSET_CREATED, FEES_CHANGED, INSTRUMENT_CREATED, INSTRUMENT_UPDATED,
                 INSTRUMENT_STATUS_CHANGED -> true;
-            // A change of the site repeats RESTORE, which must not begin another session.
+            // A site change repeats the closure reason RESTORE. Ignore it, because it must not begin another session.
             case CLOSURE_CHANGED -> SiteChange.NULL_VAL == event.closure().siteChange();
             case ACCOUNT_CREATED, BALANCE_CHANGED, ORDER_ACCEPTED, ORDER_TRIGGERED, ORDER_REDUCED, ORDER_CLOSED, TRADE,
                 COMMAND_REJECTED, STATE_HASH_TAKEN, ORDER_REPLACED, ACCOUNT_CHANGED, ORDER_MOVED, ORDER_LIST_CREATED,

@@ -51,7 +51,7 @@ final class PacketWriter
         this.sink = sink;
     }
 
-    /** A writer of a heartbeat or a snapshot, which refers to this writer's latest packet. */
+    /** Creates a writer for a heartbeat or a snapshot. Its packets refer to this writer's latest packet. */
     PacketWriter fork(final PacketKind otherKind, final PacketSink otherSink)
     {
         final PacketWriter other = new PacketWriter(otherKind, otherSink);
@@ -190,7 +190,10 @@ final class PacketWriter
             .instrumentId(trade.instrumentId());
     }
 
-    /** Returns the offset of the next message. Its bytes are zeroed, so that reserved fields carry no older ones. */
+    /**
+     * Returns the offset of the next message. Its bytes are zeroed, so that reserved fields do not leak data from
+     * earlier messages.
+     */
     private int claim(final int blockLength)
     {
         final int messageLength = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;

@@ -2,14 +2,17 @@ package io.lockstep.projection.feed;
 
 import io.lockstep.projection.OrderView;
 
-/** An order as the feed's readers know it. It follows its {@link OrderView} once the change has been published. */
+/**
+ * An order as the feed's readers see it. It is updated from its {@link OrderView} only once a change has been
+ * published.
+ */
 final class ShownOrder
 {
     final OrderView order;
     final long publicOrderId;
     final long price;
     long quantity;
-    /** The hidden quantity included. */
+    /** Includes the hidden quantity. */
     long leavesQuantity;
     /** Links of {@link PublicBooks}. */
     ShownOrder previous = this;
@@ -31,7 +34,7 @@ final class ShownOrder
         catchUp();
     }
 
-    /** The quantity that the order has lost since it was last published, shown or hidden. */
+    /** The quantity, displayed or hidden, that the order has lost since it was last published. */
     long lostQuantity()
     {
         return leavesQuantity - (order.quantity() - order.cumQuantity());

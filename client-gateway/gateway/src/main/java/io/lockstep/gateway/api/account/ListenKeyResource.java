@@ -91,7 +91,7 @@ public final class ListenKeyResource
     {
         final String name = call.params().mandatory(NAME);
         call.params().requireAllRead();
-        // Another gateway may have opened it a moment ago.
+        // Another gateway may have created this listen key a moment ago, so catch up before reporting it as unknown.
         final boolean mayBeNew = keys.isReplicated() && listenKeys.accountOf(name) != call.accountId();
         final CompletableFuture<Void> known = mayBeNew ? cluster.catchUpKeys(call) : completedFuture(null);
         return known

@@ -128,7 +128,8 @@ public final class WalletHistoryResource
         final TimeRange times = TimeRange.of(call.params());
         final int offset = (int)call.params().optionalLong("offset", 0, MAX_OFFSET, 0);
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_MOVEMENTS, MAX_MOVEMENTS);
-        // A program written for an earlier release takes every entry for money that entered or left the exchange.
+        // Whether internal transfers are listed depends on the key's dialect by default, because clients of earlier
+        // releases treat every entry as money that entered or left the exchange.
         final boolean hasInternal = call.params().has("includeInternal") ?
             call.params().optionalBoolean("includeInternal") : call.dialect().listsInternalTransfers();
         call.params().requireAllRead();

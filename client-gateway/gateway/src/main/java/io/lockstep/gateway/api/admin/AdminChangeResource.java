@@ -145,7 +145,10 @@ public final class AdminChangeResource
             .thenAccept(call::reply);
     }
 
-    /** The price goes first, so that a cluster below feature level 8 rejects the request before anything changes. */
+    /**
+     * Sets the reference price before the rules, so that a cluster below feature level 8 rejects the request before
+     * anything has changed.
+     */
     private CompletableFuture<Outcome> applyUpdate(
         final HttpCall call, final int instrumentId, final InstrumentParams.Update update)
     {
@@ -169,7 +172,8 @@ public final class AdminChangeResource
                         throw new ApiException(error.httpStatus(), error.code(), error.getMessage(),
                             "the reference price is set, but the rules are not: " + error.detail(), error.reject());
                     });
-                // Their own errors would claim that nothing was sent.
+                // The price is already set, so report an unknown outcome. The usual errors would claim that nothing was
+                // sent.
                 case UNKNOWN, EXPIRED, INVALID, NOT_SENT -> throw ApiErrors.outcomeUnknown();
             }));
     }

@@ -65,7 +65,7 @@ public final class AdminResource
             .thenAccept(call::reply);
     }
 
-    /** A repeated genesis completes a set-up whose first reply was lost. */
+    /** Sets the initial limits. A repeated genesis runs this too, to complete a set-up whose first reply was lost. */
     private CompletableFuture<Outcome> setLimits(final HttpCall call, final Outcome genesis)
     {
         if (!defaults.has(ChangedDefault.FILL_LIMIT))
@@ -77,7 +77,10 @@ public final class AdminResource
             cluster.execute(call, call.attributed(GenesisStarter.FILL_LIMIT))) : completedFuture(genesis));
     }
 
-    /** It fails for an unknown outcome, but not for the reject of a cluster below feature level 9. */
+    /**
+     * Sets the message limit. The future fails on an unknown outcome, but tolerates the reject from a cluster below
+     * feature level 9.
+     */
     private CompletableFuture<Boolean> limitMessages(final HttpCall call)
     {
         return defaults.has(ChangedDefault.MESSAGE_LIMIT) ?

@@ -45,7 +45,7 @@ public final class ApiKeyResource
     private static final long MAX_ID = (1L << 53) - 1;
     private static final String ANYWHERE = "ANY";
     private static final String DIALECT = "dialect";
-    /** The released name of the dialect. */
+    /** The parameter name under which earlier releases exposed the dialect. */
     private static final String ID_RULE = "clientOrderIdRule";
     private static final String ROUTE_SIGNATURE = "requireRouteSignature";
     private static final List<String> OPTIONS = List.of("addresses", DIALECT, ID_RULE, ROUTE_SIGNATURE);
@@ -94,7 +94,7 @@ public final class ApiKeyResource
         return write(call, json.field("apiKey", call.shownKey(key.key())), key);
     }
 
-    /** Runs a request's search among all keys. */
+    /** Runs a request's search of all keys off the event loop. */
     public void offEventLoop(final HttpCall call, final Runnable search)
     {
         try
@@ -136,7 +136,9 @@ public final class ApiKeyResource
             .thenAccept((changed) -> answer(call, changed, secret));
     }
 
-    /** The nodes enforce none of a key's options, so an SBE key must not seem to have them. */
+    /**
+     * Rejects an SBE key that has options. The nodes enforce none of them, so they would only appear to be in force.
+     */
     private static ApiKey checked(final ApiKey key)
     {
         if (key.permits(Permission.SBE) && (key.permissions().size() > 1 || ApiKey.NO_ACCOUNT == key.accountId()))
@@ -170,7 +172,7 @@ public final class ApiKeyResource
         {
             return completedFuture(null);
         }
-        // Accounts are never removed, so a lagging model that has the account will do.
+        // Accounts are never removed, so finding the account in a lagging model is sufficient.
         return cluster.peek(call, (model) -> model.account(accountId))
             .thenCompose((account) -> null != account ? completedFuture(null) : requireNewAccount(call, accountId));
     }
@@ -287,7 +289,10 @@ public final class ApiKeyResource
         return inCluster.isInCharge(call).thenApply((isInCluster) -> isInCluster ? inCluster : inFile);
     }
 
-    /** A request that has changed the file may be copied after the cluster has taken the keys over. */
+    /**
+     * Deduplicates a request whose first copy changed the key file. Its resend may arrive after the cluster has taken
+     * over the keys, and the cluster would treat it as new.
+     */
     private Router.Handler once(final Router.Handler handler)
     {
         return (call) ->

@@ -90,7 +90,10 @@ public final class ApprovalResource
             call.reply(rule(AdminParams.applied(outcome), asset, adjustmentsAbove, withdrawalsAbove).endObject()));
     }
 
-    /** A route of its own, because the cluster applies or stops each pair of thresholds as a whole. */
+    /**
+     * This is a separate route, because the cluster applies each pair of thresholds, or holds it for approval, as a
+     * whole.
+     */
     private CompletableFuture<Void> setTransferRule(final HttpCall call)
     {
         final Asset asset = symbols.assetOf(call, "assetId", "asset");

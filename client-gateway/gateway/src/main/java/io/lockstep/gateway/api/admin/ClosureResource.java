@@ -65,7 +65,10 @@ public final class ClosureResource
             "CloseExchange", OrderInfo.NONE, true, (client) -> client.closeExchange(ClosureReason.OPERATOR, 0));
     }
 
-    /** Only the launcher can tell whether the corrections of a restore are complete. */
+    /**
+     * Ends only an operator's closure. Any other needs the launcher, which alone can tell whether the corrections after
+     * a restore are complete.
+     */
     private static PlainCommand open(final ClosureReason reason)
     {
         if (ClosureReason.NONE != reason && ClosureReason.OPERATOR != reason)

@@ -28,8 +28,8 @@ import java.util.function.UnaryOperator;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * Changes API keys through the cluster, so that every gateway learns of it. Even a request for an unknown key goes to
- * the cluster, because it may be the copy of one that was applied before the key was revoked.
+ * Changes API keys through the cluster, so that every gateway sees the change. Even a request for an unknown key goes
+ * to the cluster, because it may be a resend of a request that was applied before the key was revoked.
  */
 final class ClusterKeyChanger implements KeyChanger
 {
@@ -46,7 +46,10 @@ final class ClusterKeyChanger implements KeyChanger
         this.importer = new KeyImporter(port, keys);
     }
 
-    /** Whether changes go through the cluster. If that is not known yet, the import of the request's key tells. */
+    /**
+     * Whether key changes go through the cluster. If that is not known yet, this finds out by trying to import the key
+     * that signed the request.
+     */
     CompletableFuture<Boolean> isInCharge(final HttpCall call)
     {
         return keys.isReplicated() ? completedFuture(true) :
@@ -73,7 +76,10 @@ final class ClusterKeyChanger implements KeyChanger
             .thenCompose((outcome) -> end(call, apiKey, outcome));
     }
 
-    /** A key of the file that is too long for the cluster may fit once it is changed. */
+    /**
+     * Imports a key from the key file into the cluster. If the key is too long for the cluster, this imports the
+     * changed key instead, which may fit.
+     */
     private CompletableFuture<Boolean> importFirst(
         final HttpCall call, final ApiKey ofFile, final UnaryOperator<ApiKey> change)
     {
@@ -90,7 +96,10 @@ final class ClusterKeyChanger implements KeyChanger
             });
     }
 
-    /** The sealed bytes hold the whole key, so the change is made again if another one has overtaken it. */
+    /**
+     * The command replaces the whole sealed key, so if a concurrent change got there first, this change is redone on
+     * top of it.
+     */
     private CompletableFuture<Outcome> attempt(
         final HttpCall call,
         final KeyDigest digest,
@@ -128,8 +137,9 @@ final class ClusterKeyChanger implements KeyChanger
     }
 
     /**
-     * A gateway that lags accepts no key, so it need not wait for the event. The cluster also applies the revocation of
-     * a key that never existed, so success is reported only for a known key: a typing error must not look like it.
+     * Revokes a key without waiting for the event, which is safe because a lagging gateway accepts no key. The cluster
+     * also applies the revocation of a key that never existed. So success is reported only for a known key, or else a
+     * typing error would look like a revocation.
      */
     private CompletableFuture<Changed> revokeWithoutModel(
         final HttpCall call, final String apiKey, final KeyDigest digest)
@@ -161,7 +171,7 @@ final class ClusterKeyChanger implements KeyChanger
         return new ClusterCommand.RejectRequest(OrderInfo.NONE, call.requestKey(unsent), RejectCode.UNKNOWN_API_KEY);
     }
 
-    /** A read waits for the command's events, and those put the change in force. */
+    /** Waits with a model read until the command's events are applied, because only then is the change in force. */
     private CompletableFuture<Changed> end(final HttpCall call, final String apiKey, final Outcome outcome)
     {
         if (ClusterFacade.isRejected(outcome))

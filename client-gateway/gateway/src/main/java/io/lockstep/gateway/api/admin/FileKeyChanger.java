@@ -29,7 +29,7 @@ final class FileKeyChanger implements KeyChanger
         String run() throws IOException;
     }
 
-    /** @param executor has one thread, so two copies of a request cannot both pass the check for a copy. */
+    /** @param executor has one thread, so that two copies of a request cannot both pass the duplicate check. */
     FileKeyChanger(final ApiKeyFile file, final Executor executor)
     {
         this.file = file;

@@ -48,7 +48,10 @@ public final class InterventionResource
             .thenAccept(call::reply);
     }
 
-    /** To the core a replaced order has been cancelled, although its chain lives on. */
+    /**
+     * Fails if the order was replaced just before the cancel. The core reports such an order as already cancelled,
+     * although its replacement may still be open.
+     */
     private CompletableFuture<Outcome> requireNotOvertaken(
         final HttpCall call, final long orderId, final Outcome outcome)
     {
@@ -68,7 +71,10 @@ public final class InterventionResource
         });
     }
 
-    /** The cancel's own id makes the core name the order in the audit trail, and tells its owner who cancelled. */
+    /**
+     * The cancel gets a client id, because only then does the core name the order in the audit trail. The id also shows
+     * the order's owner who cancelled it.
+     */
     private static ClusterCommand.CancelOrder cancelOf(final OrderInfo order, final long orderId)
     {
         if (null == order)

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The labels of the staff's keys at one moment, and the reasons to distrust one. */
+/** A snapshot of the labels of the staff's API keys, and the reasons why a label may be misleading. */
 final class KeyLabels
 {
     private static final int MAX_BYTES = 64;
@@ -67,7 +67,10 @@ final class KeyLabels
         return label;
     }
 
-    /** Case, accents, spaces and punctuation do not tell two persons apart. */
+    /**
+     * Normalises a label for comparison. Labels that differ only in case, accents, spaces or punctuation count as the
+     * same person.
+     */
     private static String skeleton(final String label)
     {
         return DECORATION.matcher(Normalizer.normalize(label, Normalizer.Form.NFKD)).replaceAll("")

@@ -24,7 +24,7 @@ public final class OperationsResource
     /**
      * A process to scrape.
      *
-     * @param name for the time in which it does not answer; null if the configuration does not tell.
+     * @param name is displayed while the process does not answer; null if the configuration does not provide one.
      */
     public record Watched(Endpoint endpoint, String name)
     {

@@ -25,7 +25,7 @@ public final class SiteResource
     private final ClusterFacade cluster;
     private final boolean hasStrictStaffKeys;
 
-    /** @param hasStrictStaffKeys tells tools to ask for route signatures in a new staff key. */
+    /** @param hasStrictStaffKeys tells admin tools to create new staff keys that require route signatures. */
     public SiteResource(final AsyncClusterClient port, final boolean hasStrictStaffKeys)
     {
         this.hasStrictStaffKeys = hasStrictStaffKeys;
@@ -66,7 +66,9 @@ public final class SiteResource
             .thenAccept((outcome) -> call.reply(AdminParams.applied(outcome).field("fenced", isFenced).endObject()));
     }
 
-    /** A forgotten parameter must not confirm every hold, so that takes one of its own. */
+    /**
+     * Confirming every hold needs an explicit {@code all=true}, so that a forgotten parameter cannot have that effect.
+     */
     private CompletableFuture<Void> confirm(final HttpCall call)
     {
         final Params params = call.params();

@@ -36,7 +36,7 @@ record AuditEntry(
     String reject,
     List<Map<String, Object>> changes)
 {
-    /** By the kind of an approval, or the reason of a balance change. */
+    /** Maps the kind of an approval, or the reason of a balance change, to the name of its command. */
     private static final Map<Object, String> COMMANDS = Map.of(
         "ADJUSTMENT", "AdjustBalance", "WITHDRAWAL", "Withdraw", "WITHDRAWAL_HOLD", "HoldWithdrawal",
         "DEPOSIT", "Deposit", "RULE", "SetApprovalRule", "TRANSFER", "Transfer", "TRANSFER_RULE", "SetTransferRule",
@@ -90,7 +90,10 @@ record AuditEntry(
         return name.equals(command) || changes.stream().anyMatch((change) -> name.equals(commandOf(change)));
     }
 
-    /** The command that a change stems from, even if that was unattributed or had to wait; null if it does not say. */
+    /**
+     * The name of the command that caused a change, even if the command was unattributed or waited for approval; null
+     * if the change does not reveal it.
+     */
     private String commandOf(final Map<String, Object> change)
     {
         if ("BalanceChanged".equals(change.get("event")))
@@ -103,7 +106,7 @@ record AuditEntry(
         return isDecision ? COMMANDS.get(change.get("kind")) : null;
     }
 
-    /** The change of a cancel by staff. */
+    /** Builds the audit change that describes a cancel by staff. */
     static Map<String, Object> cancelOf(final long orderId)
     {
         final Map<String, Object> change = new LinkedHashMap<>();

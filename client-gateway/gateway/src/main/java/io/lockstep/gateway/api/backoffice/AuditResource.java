@@ -76,7 +76,10 @@ public final class AuditResource
         });
     }
 
-    /** Matches the whole id, or its masked form with or without the dots. Any prefix would let staff guess an id. */
+    /**
+     * Matches the whole key id, or its masked form with or without the dots. Matching any prefix would let staff guess
+     * an id one character at a time.
+     */
     private static boolean isRequester(final String wanted, final String requestedBy)
     {
         return null != requestedBy && (wanted.equals(requestedBy) ||

@@ -19,7 +19,10 @@ import java.util.Map;
 /** Writes the fields of the back office's JSON objects. Immutable, so it may run on any thread. */
 record BackOfficeJson(HttpCall call, ReferenceData names)
 {
-    /** The core cancels an order for staff as it does for its owner, so only the audit trail tells them apart. */
+    /**
+     * Writes an order. The core gives a cancel by staff the same close reason as one by the owner, so the caller must
+     * take {@code isClosedByStaff} from the audit trail.
+     */
     void order(final JsonWriter json, final OrderInfo order, final boolean isClosedByStaff)
     {
         final String closeReason = CloseReason.NONE == order.closeReason() ? null :

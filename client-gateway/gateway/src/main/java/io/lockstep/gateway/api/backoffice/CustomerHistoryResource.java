@@ -87,7 +87,7 @@ public final class CustomerHistoryResource
         });
     }
 
-    /** Returns what staff did to the account in the time in which these orders were cancelled. */
+    /** Returns the changes that staff made to the account during the period in which these orders were cancelled. */
     private static Set<Map<String, Object>> staffChanges(
         final StoreLookup lookup,
         final RecentEvents.Window<AuditEvent> recent,
@@ -102,7 +102,7 @@ public final class CustomerHistoryResource
             return Set.of();
         }
         final OrderView last = cancelled.get(cancelled.size() - 1);
-        // A row of an earlier release has only the millisecond.
+        // Round down, because rows stored by an earlier release have only millisecond precision.
         final long startNs = MILLISECONDS.toNanos(NANOSECONDS.toMillis(cancelled.get(0).updateTimeNs()));
         final TrailScanner.Found<AuditEntry> found = new TrailScanner(lookup).audit(
             recent, names, new TrailScanner.Selection<>(

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The routes that show the current state of accounts, and the withdrawals that wait. */
+/** The routes that show the current state of accounts, and the pending withdrawals. */
 public final class CustomerResource
 {
     private static final long MAX_ID = (1L << 53) - 1;

@@ -13,8 +13,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Pages backwards through history whose ids grow with time. The model and the store select by time, and many entries
- * may share one. So the cursor has the last entry's id and millisecond, and the number of entries in that millisecond
- * that earlier pages had. The next query asks for that many more, and drops them by id.
+ * may have the same timestamp. So the cursor holds the last entry's id and millisecond, and how many entries of that
+ * millisecond earlier pages have returned. The next query asks for that many extra entries, and filters them out by id.
  */
 final class HistoryCursor<T>
 {

@@ -38,8 +38,8 @@ final class OrderLife
     }
 
     /**
-     * Adds the order's acceptance and its changes. The order has its latest price and quantity, so the first ones are
-     * derived, and omitted if a change hides them.
+     * Adds the order's acceptance and its changes. The order holds only its latest price and quantity, so the original
+     * values are derived from the changes, and omitted if they cannot be derived.
      */
     void accept(final List<OrderChangeRecord> changes, final List<OrderAmendment> amendments)
     {

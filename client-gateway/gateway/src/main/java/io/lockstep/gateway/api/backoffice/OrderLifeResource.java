@@ -114,14 +114,18 @@ public final class OrderLifeResource
                     "older orders", (store) -> null == wanted.clientOrderId() ?
                     chains.find(store, wanted.orderId(), missing) :
                     store.order(wanted.accountId(), HistoryQuery.EVERYWHERE, wanted.clientOrderId(), missing), null);
-                // The model may still have the order's fills, now that its account is known.
+                // Read the model again: it may still hold the order's fills, which can be found now that the account is
+                // known.
                 call.continueWith(cluster.withModel(call, (again) ->
                     show(call, again, wanted, freshest(again, stored), lookup)));
             });
         });
     }
 
-    /** The store also finds an open order by an earlier client order id, and its row may lag behind the model. */
+    /**
+     * Prefers the model's copy of an order that the store has found. The store also finds an open order by an earlier
+     * client order id, and its row may be older than the model's copy.
+     */
     private static OrderInfo freshest(final ReadModel model, final OrderInfo stored)
     {
         final OrderInfo retained = null == stored ? null : model.order(stored.orderId());
@@ -184,7 +188,10 @@ public final class OrderLifeResource
             order.instrumentId(), order.orderId(), 0, 0, Long.MAX_VALUE, false, true, MAX_FILLS + 1);
     }
 
-    /** Returns null if the order cannot have changed since it was accepted. A snapshot does not tell when one did. */
+    /**
+     * The order's last change, or null if it cannot have changed since its acceptance. A snapshot does not record when
+     * an order changed, so an order from a snapshot always counts as changed.
+     */
     private static HistoryStore.Dropped lastChangeOf(final ReadModel model, final OrderView order)
     {
         final boolean isFromSnapshot =
@@ -215,7 +222,10 @@ public final class OrderLifeResource
         fills.values().stream().limit(MAX_FILLS).forEach(life::add);
     }
 
-    /** The model has no moves, and no reductions by self-trade prevention. So it only stands in for the store. */
+    /**
+     * Prefers the store, and uses the model only as a fallback, because the model records neither price moves nor
+     * reductions by self-trade prevention.
+     */
     private static List<OrderChangeRecord> changes(
         final StoreLookup lookup, final Recent recent, final HistoryStore.Dropped lastChange)
     {
@@ -256,7 +266,7 @@ public final class OrderLifeResource
             case INSTRUMENT_STATUS -> (entry) -> null != entry.requestedBy();
             default -> null;
         };
-        // A row of an earlier release has only the millisecond.
+        // Round down, because rows stored by an earlier release have only millisecond precision.
         final long closedNs = TimeUnit.MILLISECONDS.toNanos(TimeUnit.NANOSECONDS.toMillis(order.updateTimeNs()));
         final List<AuditEntry> causes = null == isCause ? List.of() : new TrailScanner(lookup).audit(
             recent.audit(), names, new TrailScanner.Selection<>(

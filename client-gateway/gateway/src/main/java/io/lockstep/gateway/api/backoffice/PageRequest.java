@@ -22,7 +22,10 @@ record PageRequest(HttpCall call, int limit, long[] cursor)
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_LIMIT = 1_000;
 
-    /** Reads the last parameters of a route whose cursor has so many numbers. */
+    /**
+     * Reads the paging parameters, which must be the last ones that the route reads. {@code cursorLength} is the count
+     * of numbers in its cursor.
+     */
     static PageRequest read(final HttpCall call, final int cursorLength)
     {
         final int limit = (int)call.params().optionalLong("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);

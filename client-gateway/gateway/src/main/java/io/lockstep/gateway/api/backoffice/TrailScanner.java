@@ -23,13 +23,13 @@ import java.util.function.ToLongFunction;
 
 /**
  * Scans the audit trail or an account's rejects, newest first: the model's recent entries, and then the store's. A
- * filter may match little of a long trail, so a scan ends after a while and names the place to go on from. An instance
- * serves one request, on a thread that may block.
+ * filter may match little of a long trail, so a scan has a time limit and returns the position at which to resume. An
+ * instance serves one request, on a thread that may block.
  */
 final class TrailScanner
 {
     private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(2);
-    /** Even the slowest store gets this far, so that paging always advances. */
+    /** The time limit is checked only after this many rows, so that paging advances even with a very slow store. */
     private static final int ROWS_PER_CLOCK_CHECK = 200;
 
     private final StoreLookup lookup;
@@ -90,7 +90,7 @@ final class TrailScanner
         return collector.found(hasEnded && commands.finish());
     }
 
-    /** Passes entries to a reader until it returns false. Returns true if it has had them all. */
+    /** Passes entries to a reader until it returns false. Returns true if the reader has received all entries. */
     private <T> boolean scan(
         final String subject,
         final Window<T> recent,
@@ -156,7 +156,7 @@ final class TrailScanner
             this.takenFromSeq = 0 == selection.beforeSeq() ? Long.MAX_VALUE : selection.beforeSeq();
         }
 
-        /** Takes the next older entry, or null to pass over its events. Returns whether the scan must go on. */
+        /** Accepts the next older entry, or null to skip its events. Returns whether the scan must continue. */
         private boolean offer(final T entry, final long eventSeq, final long timeNs)
         {
             isBeforeStart = timeNs < selection.range().startNs();
@@ -180,7 +180,10 @@ final class TrailScanner
         }
     }
 
-    /** Groups events by command. They arrive newest first, so an attribution completes its command. */
+    /**
+     * Groups audit events by command. Events arrive newest first, so the attribution event is the last of its command
+     * to arrive.
+     */
     private static final class CommandAssembler
     {
         private final EventView view = new EventView();

@@ -138,7 +138,10 @@ public final class LegacyResource
     {
     }
 
-    /** A lagging model suggests the market, and the cluster reports the order. Completes with null otherwise. */
+    /**
+     * While the model lags, takes the order's market from the model and queries the cluster for the order. Completes
+     * with null if the model is current or this finds no order.
+     */
     private CompletableFuture<OrderInfo> queryIfLagging(final HttpCall call, final OrderIdentifier name)
     {
         if (!cluster.isLagging())

@@ -83,7 +83,8 @@ public final class CandleResource
                 call.replyList(page.candles(), writer);
                 return;
             }
-            // Libraries ask from time 0 to learn where the history begins. Without a store it begins in memory.
+            // Client libraries query from time 0 to find the start of the history. Without a store, that is the oldest
+            // candle in memory.
             final List<Candle> oldestKept = 0 == times.startNs() && !history.hasStore() ?
                 candles.oldest(interval, offsetMs, page.keptFromMs(), endMs, limit).candles() : List.of();
             history.candles(

@@ -14,7 +14,10 @@ final class FilterJsonWriter
 {
     private static final int ALL_MARKETS = 0;
     private static final int MAX_ICEBERG_PARTS = 100;
-    /** Bots derive a step's precision from the position of its digit after the point, so a point must be there. */
+    /**
+     * The minimum number of decimals written. Bots derive a step's precision from the position of its digit after the
+     * decimal point, so the point must be present.
+     */
     private static final int MIN_DECIMALS = 8;
     private static final int BPS_SCALE = 4;
     private static final int BPS_PER_ONE = 10_000;

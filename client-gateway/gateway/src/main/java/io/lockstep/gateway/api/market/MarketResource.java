@@ -163,7 +163,7 @@ public final class MarketResource
             .field("pegInstructionsAllowed", true)
             .field("isSpotTradingAllowed", true)
             .field("isMarginTradingAllowed", false);
-        // Not a filter, because some clients fail on a filter type that they do not know.
+        // The fill limit is a plain field instead of a filter, because some clients fail on an unknown filter type.
         if (FillLimit.UNLIMITED != data.maxFills(instrument.instrumentId()))
         {
             json.field("maxFills", data.maxFills(instrument.instrumentId()));

@@ -93,7 +93,9 @@ public final class TradingRulesResource
             .thenAccept(call::reply);
     }
 
-    /** Binance has no name for the last price. It is the mean over a window of no width. */
+    /**
+     * Binance has no calculation type for the last price, so it is reported as the mean over a window of zero length.
+     */
     private CompletableFuture<Void> calculation(final HttpCall call)
     {
         call.params().mandatory("symbol");

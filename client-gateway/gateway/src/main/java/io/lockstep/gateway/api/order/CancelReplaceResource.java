@@ -37,19 +37,20 @@ import java.util.concurrent.CompletableFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * The route that cancels an order and places another. Binance does that in two steps. Keys without its rule were
- * promised both or neither with STOP_ON_FAILURE, so they get one atomic command, which cannot carry every order.
+ * The route that cancels an order and places another. Binance does that in two steps. API keys that do not use
+ * Binance's behaviour are guaranteed that both or neither happen with STOP_ON_FAILURE. They get one atomic replace
+ * command, which does not support every kind of order.
  */
 public final class CancelReplaceResource
 {
     /**
-     * Only for FIX: the quantity, as a mantissa, that the old order and the earlier ones of its chain have filled. From
-     * feature level 7 on, the exchange rejects the replacement if it is another.
+     * Only for FIX: the quantity, as a mantissa, that the old order and its predecessors in the chain have filled. From
+     * feature level 7 on, the exchange rejects the replacement if the actual filled quantity differs.
      */
     public static final String CHAIN_FILLED_QUANTITY = "chainFilledQty";
     /**
-     * Only for FIX, from feature level 8 on: the quantity is the total of the chain. The value is GTD if the order
-     * keeps its expiry.
+     * Only for FIX, from feature level 8 on: marks the request's quantity as the total of the whole chain. The
+     * parameter's value is GTD if the order keeps its expiry.
      */
     public static final String CONTINUES_CHAIN = "continuesChain";
 
@@ -129,7 +130,8 @@ public final class CancelReplaceResource
             requirePlain(order.terms());
             if (call.takesResults() && params.has(CHAIN_FILLED_QUANTITY))
             {
-                // Without tags every feature level accepts the field, and a gateway of 0.6.0 can continue the chain.
+                // Clear the strategy tags. Without them every feature level accepts the field, and a 0.6.0 gateway can
+                // continue the chain.
                 order.terms().strategyId(OrderRequest.NULL_VALUE).strategyType(0).field(
                     OrderField.CHAIN_FILLED_QUANTITY, params.mandatoryLong(CHAIN_FILLED_QUANTITY, 0, Long.MAX_VALUE));
             }
@@ -348,9 +350,11 @@ public final class CancelReplaceResource
     }
 
     /**
-     * The outcome has only the new order. Completes with the old one, or with null if it is not available in time.
+     * The outcome contains only the new order. Completes with the old order, or with null if it is not available in
+     * time.
      *
-     * @param before the order that the ids named before the command, or null. If they still do, it is the old one.
+     * @param before the order that the request's ids referred to before the command, or null. If they still refer to
+     *     it, it is the old order.
      */
     private CompletableFuture<OrderInfo> replacedOrder(
         final HttpCall call, final Replacement wanted, final OrderInfo before, final ChainFollower.Attempt attempt)
@@ -364,7 +368,7 @@ public final class CancelReplaceResource
         return query.thenCompose((queried) ->
         {
             final OrderInfo old = null == queried ? null : queried.order();
-            // A report has no trailing time.
+            // A trailing stop must be read from the model, because an execution report lacks its trailing time.
             if (null != old && before.orderId() == old.orderId() && OrderReport.hasTerms(old) &&
                 0 == old.trailingDelta())
             {

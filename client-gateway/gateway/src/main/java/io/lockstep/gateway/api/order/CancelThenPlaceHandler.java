@@ -105,7 +105,8 @@ final class CancelThenPlaceHandler
         return null == exceeded ? completedFuture(null) :
             preconditions.recordReject(call, order, RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS).thenAccept((verdict) ->
             {
-                // Another verdict is an earlier copy's, which may have gone on to place the order.
+                // Any other outcome belongs to an earlier copy of the request, which may have placed the order, so
+                // continue.
                 if (ClusterFacade.isRejected(verdict) && RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS == verdict.reject())
                 {
                     throw exceeded;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/** Asks the feeds' status ports in turn, beginning with the one that answered last. */
+/** Queries the feeds' status ports one after another, starting with the one that answered most recently. */
 public final class FeedStatusClient implements PublicIdLookup
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -40,7 +40,8 @@ public final class FeedStatusClient implements PublicIdLookup
         {
             return CompletableFuture.failedFuture(ApiErrors.busy(MAX_IN_FLIGHT + " lookups are waiting for a feed"));
         }
-        // The caller is the cluster agent's thread, which has no time for signing and for starting a request.
+        // Continue on another thread, because the caller is the cluster agent, which must not spend time on signing and
+        // starting a request.
         return CompletableFuture.completedFuture(query)
             .thenComposeAsync((unsigned) -> ask(signer.sign(unsigned), preferred, feeds.size()))
             .whenComplete((json, failure) -> permits.release());

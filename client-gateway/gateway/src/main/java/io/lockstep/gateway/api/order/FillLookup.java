@@ -80,7 +80,10 @@ final class FillLookup
             () -> reported);
     }
 
-    /** EXPIRE_MAKER leaves no trace in the taker's own reports. */
+    /**
+     * Whether self-trade prevention may have affected this taker. With EXPIRE_MAKER that must be assumed, because it
+     * leaves no trace in the taker's own reports.
+     */
     private static boolean mayHaveMatchedOwn(final OrderInfo order)
     {
         return CloseReason.SELF_TRADE == order.closeReason() || 0 != order.preventedQuantity() ||
@@ -89,7 +92,9 @@ final class FillLookup
             OrderType.LIMIT_MAKER != order.orderType() && OrderInfo.NONE != order.workingTimeNs();
     }
 
-    /** Such an order has no quantity, so its reports do not show a decrement. */
+    /**
+     * An order by quote amount has no base quantity, so its reports do not show a decrement by self-trade prevention.
+     */
     private static boolean decrementsByQuote(final OrderInfo order)
     {
         return SelfTradePrevention.DECREMENT == order.selfTradePrevention() && OrderType.MARKET == order.orderType() &&

@@ -89,7 +89,8 @@ public final class OrderChangeResource
         final long quantity = OrderParams.quantity(params, "newQty", instrument);
         final String newClientOrderId = OrderParams.changeId(call, "newClientOrderId");
         params.requireAllRead();
-        // The response includes the old client order id, and Binance's newQty includes the prevented quantity.
+        // The old order may be needed for two reasons: the response includes its client order id, and Binance's newQty
+        // includes its prevented quantity.
         final boolean needsOld =
             call.dialect().namesEveryChange() || null != newClientOrderId && null == name.clientOrderId();
 
@@ -270,7 +271,10 @@ public final class OrderChangeResource
                 .endObject()));
     }
 
-    /** A result lists no orders, so it can cover all instruments. */
+    /**
+     * Cancels for a client that takes a result instead of JSON. The result has only a count and lists no orders, so the
+     * cancel may cover all instruments.
+     */
     private CompletableFuture<Void> cancelAllAndCount(final HttpCall call)
     {
         final Instrument instrument = symbols.optionalInstrument(call);
@@ -320,7 +324,10 @@ public final class OrderChangeResource
         return outcome.eventSeq() - outcome.affectedOrders() + 1;
     }
 
-    /** The collector has missed the orders if the model lags, or if an earlier copy of the request cancelled them. */
+    /**
+     * Looks up the cancelled orders when the collector has missed them. That happens if the model lags, or if an
+     * earlier copy of the request cancelled them.
+     */
     private static CancelledOrders cancelledIn(final AccountOrders all, final Outcome outcome)
     {
         final List<OrderInfo> orders = all.closedOrders(MASS_CANCELLED, firstEventSeq(outcome), outcome.eventSeq());

@@ -133,7 +133,8 @@ public final class OrderListResource
         final JsonWriter json = new JsonWriter();
         if (outcome.isDuplicate())
         {
-            // The ids that the gateway generated for this copy may differ from those of the placed list.
+            // Report an unknown outcome, because the ids that the gateway generated for this copy of the request may
+            // differ from those of the placed list.
             throw ApiErrors.outcomeUnknown();
         }
         final long orderId = outcome.order().orderId();

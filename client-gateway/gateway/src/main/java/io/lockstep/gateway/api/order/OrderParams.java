@@ -46,7 +46,8 @@ public final class OrderParams
         "EXPIRE_MAKER", SelfTradePrevention.EXPIRE_MAKER,
         "EXPIRE_BOTH", SelfTradePrevention.EXPIRE_BOTH,
         "DECREMENT", SelfTradePrevention.DECREMENT,
-        // There are no trade groups, and within one account Binance's TRANSFER is DECREMENT.
+        // Binance's TRANSFER equals DECREMENT within one account, and this exchange has no trade groups that span
+        // accounts.
         "TRANSFER", SelfTradePrevention.DECREMENT);
     private static final long MAX_ID = (1L << 53) - 1;
 
@@ -69,8 +70,8 @@ public final class OrderParams
     }
 
     /**
-     * The client id of a cancel or an amendment, or null. Binance generates one if none is sent. Here it follows from
-     * the signed bytes, so that every copy of the request has the same.
+     * The client id of a cancel or an amendment, or null. Binance generates one if none is sent. Here it is derived
+     * from the signed bytes, so that every copy of the request gets the same id.
      */
     static String changeId(final HttpCall call, final String name)
     {
@@ -156,7 +157,8 @@ public final class OrderParams
         }
         final boolean isByQuoteOnly = params.has("quoteOrderQty") && !params.has("quantity");
         requireEither(params, "quantity", "quoteOrderQty");
-        // Binance reports GTC. Without a limit price it means IOC, but a capped order does not take it.
+        // Binance reports market orders as GTC. The exchange treats GTC without a limit price as IOC, but does not
+        // accept GTC on an order that has both a quantity and a quote cap.
         final boolean isGtc =
             call.dialect().reportsMarketOrderAsGtc() && (isByQuoteOnly || !params.has("quoteOrderQty"));
         order.timeInForce(isGtc ? TimeInForce.GTC : TimeInForce.IOC)

@@ -38,10 +38,10 @@ public final class OrderPreconditions
     }
 
     /**
-     * Records a reject of a command that was not sent.
+     * Records in the cluster the reject of a command that was not sent.
      *
      * @return true if the reject stands. False if an earlier copy of the request was applied: the caller must then send
-     *     the command after all, to get that copy's verdict.
+     *     the command after all, to get that copy's result.
      */
     CompletableFuture<Boolean> recordReject(final HttpCall call, final ClusterCommand command)
     {
@@ -86,7 +86,10 @@ public final class OrderPreconditions
             isRetry ? completedFuture(null) : recordFailure(call, command, failure));
     }
 
-    /** As {@link #failUnlessPlaced}, for a cancel and then a new order. A later copy can apply neither. */
+    /**
+     * As {@link #failUnlessPlaced}, for a cancel followed by a new order. After the reject, a later copy of the request
+     * can apply neither command.
+     */
     CompletableFuture<Void> failUnlessReplaced(
         final HttpCall call, final CancelOrder cancel, final NewOrder order, final Failure failure)
     {
@@ -100,7 +103,8 @@ public final class OrderPreconditions
     {
         return recordReject(call, command, failure.reject()).thenAccept((verdict) ->
         {
-            // A copy that found the id taken may have gone on to place the order with a second command.
+            // Do not fail if an earlier copy was rejected for a duplicate client order id: it may then have placed the
+            // order with a second command.
             if (ClusterFacade.isRejected(verdict) && RejectCode.DUPLICATE_CLIENT_ORDER_ID != verdict.reject())
             {
                 throw failure.error();

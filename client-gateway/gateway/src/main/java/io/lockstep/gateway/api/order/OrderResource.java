@@ -165,7 +165,10 @@ public final class OrderResource
             });
     }
 
-    /** Only the model knows when the owner cancelled. Without it, a new order could be taken for a retry. */
+    /**
+     * The fallback when the model is unavailable. It throws if the owner cancelled the first order: only the model
+     * knows when that was, so a new order could be mistaken for a retry.
+     */
     private static boolean isNewWithoutModel(final Outcome first)
     {
         if (null != first.order() && ENDED_BY_OWNER.contains(first.order().closeReason()))
@@ -249,7 +252,7 @@ public final class OrderResource
     {
         if (outcome.isRedundant())
         {
-            // A chain may have filled after this order was replaced.
+            // Say "replaced" and not "cancelled" for a replaced order, because its replacement may have filled since.
             final String end = CloseReason.REPLACED == outcome.order().closeReason() ? "replaced" : "cancelled";
             throw RejectCodeMapper.errorOf(
                 RejectCode.ORDER_ALREADY_CLOSED, RejectCodeMapper.Request.CANCEL,
@@ -359,9 +362,9 @@ public final class OrderResource
     }
 
     /**
-     * Answers for an order that the model has evicted, and that may be the first of a chain.
+     * Answers a query for an order that the model has evicted, and that may be the first of a cancel-replace chain.
      *
-     * @param replyOwn answers if the ids mean that very order.
+     * @param replyOwn sends the response if the ids refer to that order itself, and not to a replacement.
      */
     private CompletableFuture<Void> replyEvicted(
         final HttpCall call,
@@ -379,7 +382,8 @@ public final class OrderResource
 
         return cluster.withModel(call, (model) ->
         {
-            // The model may have lagged behind the replacement, but has it after the cluster's reply.
+            // Look in the model again. It may have lacked the replacement at first, but has caught up with the
+            // cluster's reply by now.
             final OrderInfo retained = chains.find(call, model, name);
             if (null != retained)
             {

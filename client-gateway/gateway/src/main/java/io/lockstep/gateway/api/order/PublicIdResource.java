@@ -36,7 +36,8 @@ public final class PublicIdResource
     {
         final OrderIdentifier name = new OrderIdentifier(call.params().mandatoryLong("orderId", 1, MAX_ID), null);
         call.params().requireAllRead();
-        // The order may have come over SBE a moment ago, so the feed must have all that the cluster has applied.
+        // The order may have arrived over SBE a moment ago. So catch up first, to make the feed wait for every event
+        // that the cluster has applied.
         return cluster.catchUp(call)
             .thenCompose((none) -> cluster.read(call, (model) -> new FeedLookupSigner.Query(
                 call.accountId(), chains.latest(call, model, name).orderId(), model.eventSeq())))

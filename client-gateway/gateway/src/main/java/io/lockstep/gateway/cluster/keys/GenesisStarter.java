@@ -25,19 +25,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Starts a new exchange, at the feature level of its defaults. The nodes ignore a genesis, and its level, if they have
- * had one.
+ * Starts a new exchange by sending the genesis command, at the feature level of its defaults. Nodes that have already
+ * had a genesis ignore it, including its level.
  * <p>
- * A gateway that has once seen the exchange, or a bridge with events, never sends it. Nodes without events have then
- * lost their data, and need a restore, not an empty exchange that is open. {@link #poll} blocks, and is for one
- * background thread.
+ * The genesis is never sent if this gateway has seen the exchange before, or if a bridge has stored events. In that
+ * case, nodes without events have lost their data and need a restore, not a new empty exchange. {@link #poll} blocks,
+ * and must be called from one background thread.
  */
 public final class GenesisStarter
 {
-    /** Follows the genesis of a new exchange. An existing one keeps its rules. */
+    /** Sent after the genesis of a new exchange only. An existing exchange keeps its rules. */
     public static final PlainCommand FILL_LIMIT = new PlainCommand(
         "SetFillLimit", OrderInfo.NONE, false, (client) -> client.setFillLimit(0, FillLimit.OF_NEW_EXCHANGE));
-    /** Precedes {@link #FILL_LIMIT}, whose absence marks an unfinished set-up. */
+    /**
+     * Sent before {@link #FILL_LIMIT}, which must come last because a missing fill limit marks an unfinished set-up.
+     */
     public static final PlainCommand MESSAGE_LIMIT = new PlainCommand(
         "SetMessageLimit", OrderInfo.NONE, false, (client) -> client.setMessageLimit("", MessageLimit.OF_NEW_EXCHANGE));
 
@@ -95,7 +97,8 @@ public final class GenesisStarter
         {
             if (hasStoredEvents.getAsBoolean())
             {
-                // The bridge may be stopped next, for the restore.
+                // Write the marker file now, because the bridge may be stopped for the restore and then can no longer
+                // be asked.
                 remember();
             }
             else
@@ -111,7 +114,7 @@ public final class GenesisStarter
         }
     }
 
-    /** Whether a set-up has come no further than its genesis, whose reply or sender may have been lost. */
+    /** Whether the set-up stopped after the genesis, for example because the reply was lost or the sender died. */
     public static boolean lacksFillLimit(final ReadModel model)
     {
         return model.referenceData().assets().isEmpty() &&

@@ -41,8 +41,9 @@ public final class KeyCommands
     }
 
     /**
-     * Renews a listen key that cannot exist, which changes nothing and emits no event. The cluster checks the API key
-     * first, so UNKNOWN_LISTEN_KEY says that it is in force at this version.
+     * Builds a command that verifies an API key by renewing a listen key that cannot exist. That changes nothing and
+     * emits no event. The cluster checks the API key first, so UNKNOWN_LISTEN_KEY proves that the key is valid at this
+     * version.
      */
     public static PlainCommand verify(final ApiKey key, final long version)
     {

@@ -76,7 +76,7 @@ public final class KeyMigrator
         final boolean isDue = System.nanoTime() - nextNs >= 0 || wasReplicated != keys.isReplicated();
         final ClusterStatus status = port.status();
         final boolean isStarting = ApiKeyStore.NOT_RECONCILED.equals(status.notReady());
-        // There is no event before genesis.
+        // An eventSeq of 0 means that the exchange has had no genesis yet.
         if (!isDue || !isStarting && (null != status.notReady() || 0 == status.eventSeq()))
         {
             return;
@@ -121,11 +121,12 @@ public final class KeyMigrator
             keys.file().unordered().stream().filter((key) -> null == keys.sealed(key.digest())).toList();
         inBatches("imported", unknown.stream().filter(this::fitsOrWarns).toList(),
             (key) -> importer.ensure(KeyImporter.BACKGROUND, key));
-        // Another gateway may have imported a key first, as it was before this file changed.
+        // Reconcile again, because another gateway may have imported an outdated version of a key first.
         reconcile();
         if (!isResealed)
         {
-            // Once per start, so that gateways whose sealing keys are in different orders do not take turns for ever.
+            // Reseal only once per start. Otherwise gateways that list their sealing keys in different orders would
+            // reseal each other's keys forever.
             inBatches("sealed again", keys.allSealed().stream().filter(keys.sealer()::needsResealing).toList(),
                 this::reseal);
             isResealed = true;
@@ -176,7 +177,10 @@ public final class KeyMigrator
         }
     }
 
-    /** A key whose edit has not arrived is rejected, so the others need not wait for it, nor for a writable journal. */
+    /**
+     * Starts accepting keys even if the flush fails. A key whose edit has not reached the cluster is rejected anyway,
+     * so the other keys need not wait for that edit or for a writable journal.
+     */
     private void flushAndAdmit(final KeyFileReconciler reconciler) throws IOException
     {
         try
@@ -266,7 +270,10 @@ public final class KeyMigrator
         }
     }
 
-    /** After a restore from a backup that is older than the revocation, only the file could bring the key back. */
+    /**
+     * Removes revoked keys from the key file. Otherwise the file would bring such a key back after a restore from a
+     * backup that predates the revocation.
+     */
     private void dropRevokedKeys()
     {
         final Set<String> revoked = keys.file().unordered().stream()

@@ -116,7 +116,10 @@ public final class MarketDataApplication implements FixApplication
             response.add(LIMIT_TYPE, '3').add(LIMIT_COUNT, subscriptions.size()).add(LIMIT_MAX, MAX_SUBSCRIPTIONS));
     }
 
-    /** Binance's profile answers an unknown symbol with a session Reject. For the other, this returns null. */
+    /**
+     * Finds an instrument. An unknown symbol causes a session-level Reject in Binance's profile, and returns null in
+     * the plain profile.
+     */
     private Instrument find(final String symbol)
     {
         final Instrument instrument = port.referenceData().instrument(symbol);

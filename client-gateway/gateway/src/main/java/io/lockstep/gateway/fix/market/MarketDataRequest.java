@@ -67,7 +67,8 @@ record MarketDataRequest(
         final int depth = sides.isEmpty() ? 0 : depth(message, profile, updates);
         if (!sides.isEmpty())
         {
-            // Binance's depth limits the snapshot only. That of FIX 4.4 is a window, which levels enter and leave.
+            // In Binance's profile, the depth limits only the snapshot. In FIX 4.4 it defines a window of best levels,
+            // which levels enter and leave.
             kinds.add(1 == depth ? MarketWatch.Kind.BEST_PRICES :
                 0 == depth || FixProfile.BINANCE == profile ? MarketWatch.Kind.CHANGES : MarketWatch.Kind.BEST_LEVELS);
         }

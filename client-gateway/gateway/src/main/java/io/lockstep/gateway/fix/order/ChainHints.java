@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The latest order of each chain that a session has replaced recently. A cancel by the chain's OrderID thus need not
- * wait for the read model. A stale or missing hint only costs that wait. It also has the ClOrdIDs of recently rejected
- * changes, which a pipelined request may name as its order. Thread-safe.
+ * Caches the latest order of each chain that a session has replaced recently, so that a cancel by the chain's OrderID
+ * need not wait for the read model. A stale or missing hint only costs that wait. It also remembers the ClOrdIDs of
+ * recently rejected changes, because a pipelined request may use one to identify its order. Thread-safe.
  */
 final class ChainHints
 {

@@ -14,12 +14,12 @@ import static io.lockstep.gateway.fix.order.OrderTags.CURRENCY;
 import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
 
 /**
- * The key decides an order's account, and the symbol its currencies. An order that names others is rejected, because
- * it would trade where its sender does not expect it. Stateless.
+ * Rejects an order that names an account other than its API key's, or currencies other than its symbol's. The key and
+ * the symbol take precedence, so such an order would trade where its sender does not expect it. Stateless.
  */
 final class ContradictionChecker
 {
-    /** Any other value is the client's own name for its account. */
+    /** Only a numeric Account is checked. Any other value is the client's own name for its account. */
     private static final Pattern ACCOUNT_ID = Pattern.compile("[0-9]+");
     private static final int ISO_CODE_LENGTH = 3;
 
@@ -37,7 +37,7 @@ final class ContradictionChecker
                 ACCOUNT, "Account (1) must be " + accountId + ", the account of the key, not " + account);
         }
         final String currency = request.optional(CURRENCY);
-        // The route rejects an unknown symbol.
+        // An unknown symbol is skipped here, because the HTTP route rejects it.
         final Instrument instrument =
             null != currency && request.has(SYMBOL) ? data.instrument(request.required(SYMBOL)) : null;
         if (null != instrument && !names(currency, instrument.base()) && !names(currency, instrument.quote()))

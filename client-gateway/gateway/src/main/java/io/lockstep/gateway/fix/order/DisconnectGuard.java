@@ -16,10 +16,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Cancel on disconnect for one session. When the session ends, it cancels the connection's orders, or all of the
- * account. If the gateway dies first, the former end with its cluster session, and the latter by the account's dead
- * man's switch. It bypasses the routes, because neither a rate limit nor a revoked key may stop it. Confined to the
- * session's event loop.
+ * Cancel on disconnect for one session. When the session ends, it cancels either the connection's orders or all orders
+ * of the account. If the gateway dies first, the connection's orders are cancelled when its cluster session closes, and
+ * the account's orders by the dead man's switch. It bypasses the routes, because neither a rate limit nor a revoked key
+ * may stop it. Confined to the session's event loop.
  */
 final class DisconnectGuard
 {
@@ -64,7 +64,8 @@ final class DisconnectGuard
     {
         if (isOfConnection())
         {
-            // There are none yet, so this only proves the feature level.
+            // The connection has no orders yet, so this cancel only checks that the cluster's feature level supports
+            // it.
             return cancelOrders();
         }
         guardCounts.merge(accountId, 1, Integer::sum);
@@ -104,7 +105,10 @@ final class DisconnectGuard
         });
     }
 
-    /** Submits inside the map's lock, so that it cannot overtake a new session's arming. */
+    /**
+     * Submits the disarming command inside the map's lock, so that it cannot be reordered with a new session's arming
+     * command.
+     */
     private void release(final boolean isCancelled)
     {
         if (!isCancelled)

@@ -22,12 +22,15 @@ final class EchoCodec
     private static final int TARGET_SUB_ID = 57;
     private static final int NO_PARTY_IDS = 453;
     private static final int NO_PARTY_SUB_IDS = 802;
-    /** Stored orders have these indices. */
+    /** Stored orders refer to these tags by index, so do not reorder them. */
     private static final int[] TAGS = {SENDER_SUB_ID, OrderTags.ACCOUNT, 526, 448, 447, 452, 523, 803};
     private static final char UNDECODABLE = 0xFFFD;
     private static final char PARTY = 3;
     private static final char SUB_PARTY = 6;
-    /** An SBE client may send any memo, which must not make a report invalid. */
+    /**
+     * The format of a memo that may be echoed. An SBE client may send any bytes as a memo, and those must not make a
+     * FIX report invalid.
+     */
     private static final Pattern MEMO = Pattern.compile(
         "(\0T)?(\1T)?(\2T)?(\3T(\4[ -~])?(\5N)?(\6T(\7N)?)*)*".replace("T", "\\P{Cc}+").replace("N", "-?[0-9]{1,9}"));
     private static final Pattern FIELD = Pattern.compile("\\p{Cc}\\P{Cc}+");
@@ -36,7 +39,10 @@ final class EchoCodec
     {
     }
 
-    /** Only on request, because a released dictionary does not allow these fields in a report. */
+    /**
+     * Whether the session has asked for echoed fields. They are opt-in, because an earlier release's dictionary does
+     * not allow them in a report.
+     */
     static boolean isOn(final FixSession session)
     {
         return session.logon().isSet(OrderTags.ECHO_FIELDS);
@@ -46,7 +52,8 @@ final class EchoCodec
     static byte[] memoOf(final FixMessage order)
     {
         final String text = pack(order, true);
-        // An engine adds SenderSubID to every message, so that alone says nothing about the order.
+        // Keep the old memo if the replacement has only SenderSubID. Engines add that to every message, so it says
+        // nothing about the order.
         if ("G".equals(order.type()) && order.has(SENDER_SUB_ID) && FIELD.matcher(text).matches())
         {
             return new byte[0];
@@ -74,7 +81,10 @@ final class EchoCodec
         return memo;
     }
 
-    /** Adds an order's fields to an empty message, because the first belongs to the header. */
+    /**
+     * Adds an order's echoed fields to a message. The message must still be empty, because the first field belongs to
+     * the header.
+     */
     static FixWriter write(final FixWriter message, final byte[] memo)
     {
         final String text = new String(memo, StandardCharsets.UTF_8);

@@ -17,15 +17,19 @@ import java.util.concurrent.CompletableFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * The core remembers more closed orders than the read model, but forgets the OrderID and the earlier fills of their
- * chains. This decides how much of the core's report FIX may state. Thread-safe; futures complete on any thread.
+ * The core remembers more closed orders than the read model, but not the OrderID and the earlier fills of their chains.
+ * This class decides which parts of the core's report are reliable enough to send over FIX. Thread-safe; futures
+ * complete on any thread.
  */
 final class EvictedOrderFinder
 {
     private final AsyncClusterClient port;
     private final boolean keepsOrderId;
 
-    /** @param isOrderIdKnown false if its OrderID may be that of an earlier order. Its status is right in any case. */
+    /**
+     * @param isOrderIdKnown false if the order's FIX OrderID may be the id of an earlier order in its chain. The
+     *     order's status is correct either way.
+     */
     record ClosedOrder(OrderInfo order, boolean isOrderIdKnown)
     {
     }
@@ -52,7 +56,8 @@ final class EvictedOrderFinder
         {
             return findClosed(byClientId);
         }
-        // The OrderID may be that of a chain's first order. Then only the client order id leads to its last.
+        // The OrderID may be that of a chain's first order. In that case only the client order id finds the chain's
+        // last order.
         return findClosed(new QueryOrder(accountId, instrumentId, name.orderId(), null)).thenCompose((byId) ->
             null != byId ? completedFuture(byId) :
             findClosed(byClientId).thenApply((last) -> null == last || last.isOrderIdKnown() ? null : last));
@@ -81,7 +86,10 @@ final class EvictedOrderFinder
         return ChainRole.UNKNOWN == role || ChainRole.AFTER_FILLS == role || ChainRole.LATER == role && keepsOrderId;
     }
 
-    /** What the core or the model knows. A report that is whole counts as one of no chain. */
+    /**
+     * The order's chain role, as far as the core or the model knows it. An order whose report is already complete gets
+     * NONE.
+     */
     private CompletableFuture<ChainRole> knownRole(final OrderInfo order)
     {
         if (!(order instanceof OrderReport report) || OrderChangePlanner.isOpen(order) || OrderReport.hasTerms(order) ||

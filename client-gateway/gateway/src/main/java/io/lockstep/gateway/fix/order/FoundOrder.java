@@ -24,7 +24,10 @@ record FoundOrder(OrderInfo order, boolean isAmbiguous)
         return new FoundOrder(OrderView.snapshotOf(order), isAmbiguous);
     }
 
-    /** An order with the very ids that were just rejected has been placed since, and is not meant. */
+    /**
+     * Whether the order's ids differ from the request's. An order with exactly the ids that were just rejected must
+     * have been placed since, so the request did not refer to it.
+     */
     boolean hasOtherIds(final OrderIdentifier name)
     {
         return !order.clientOrderId().equals(name.clientOrderId()) ||

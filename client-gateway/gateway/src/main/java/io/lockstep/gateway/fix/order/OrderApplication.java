@@ -90,7 +90,10 @@ final class OrderApplication implements FixApplication
         }
     }
 
-    /** No order is taken before it is protected, or while an earlier session's cancel on disconnect is retried. */
+    /**
+     * Holds back orders until cancel on disconnect is armed, and while an earlier session's cancel on disconnect is
+     * still being retried.
+     */
     private void awaitPreconditions()
     {
         final CompletableFuture<?>[] steps = Stream.of(
@@ -221,7 +224,8 @@ final class OrderApplication implements FixApplication
         }
         else if (scheduler.close(guard::fire))
         {
-            // A request in flight may yet place an order, so the guard fires after it. Resting orders must not wait.
+            // A request in flight may still place an order, so the guard fires after it. Cancel the resting orders now,
+            // without waiting.
             guard.cancelOrders();
         }
         else

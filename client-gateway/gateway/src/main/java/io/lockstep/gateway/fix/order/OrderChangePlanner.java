@@ -36,7 +36,7 @@ import static io.lockstep.gateway.fix.order.OrderTags.SYMBOL;
  */
 final class OrderChangePlanner
 {
-    /** What the exchange does about a fill that overtakes a replacement. It depends on the feature level. */
+    /** How the exchange handles a fill that races with a replacement. It depends on the feature level. */
     enum RacingFill
     {
         MISSED, REJECTED, SUBTRACTED
@@ -126,7 +126,10 @@ final class OrderChangePlanner
         }
     }
 
-    /** Nothing will be placed, so the terms only have to be well-formed. */
+    /**
+     * Builds a replace request that only cancels the order's remainder. Nothing will be placed, so the new terms only
+     * have to be well-formed.
+     */
     private static Route cancelOfRest(final FixFields request, final OrderInfo old, final Instrument instrument)
     {
         final Route route = OrderTranslator.replace(request, old, request.required(ORDER_QTY));

@@ -52,14 +52,14 @@ import static io.lockstep.gateway.fix.order.OrderTags.TOT_NUM_REPORTS;
 import static io.lockstep.gateway.fix.order.OrderTags.TRANSACT_TIME;
 
 /**
- * Handles one message: it calls the HTTP route, and answers what the event stream will not report. It starts on the
- * session's event loop and continues on any thread. Every path ends in one call of {@link #finish}.
+ * Handles one order message: it calls the HTTP route, and sends the replies that the event stream will not produce. It
+ * starts on the session's event loop and continues on any thread. Every path ends in one call of {@link #finish}.
  */
 final class OrderMessageHandler
 {
     private static final int UNKNOWN_ORDER_CODE = -2013;
     private static final int RECV_WINDOW_SCALE = 3;
-    /** The core keeps the id of a traded order for three minutes. One is left for the time in flight. */
+    /** The core keeps a traded order's id for three minutes. This leaves a minute of that for the time in flight. */
     private static final long MAX_RESEND_AGE_US = TimeUnit.MINUTES.toMicros(2);
 
     private final OrderSessions shared;
@@ -71,7 +71,7 @@ final class OrderMessageHandler
     private final long connectionId;
     private final FixMessage message;
     private final boolean isPlain;
-    /** Whether it is a D or G whose ClOrdID may be an earlier id of a chain. */
+    /** Whether the message is a new order (D) or a replace (G) whose ClOrdID may be an earlier id of a chain. */
     private final boolean mayNameChain;
     /** Null unless the message places an order whose fields are echoed. */
     private final byte[] memo;
@@ -143,8 +143,9 @@ final class OrderMessageHandler
     }
 
     /**
-     * Whether it reads before it sends a command, or sends several, so that a later request could overtake it. An order
-     * that reuses an id turns out to need a second command, so a cancel that may mean that order must wait too.
+     * Whether the request must run alone. That is so if it reads before it sends a command, or sends several commands,
+     * because a later request could overtake it. An order that reuses an id may turn out to need a second command, so a
+     * cancel that may refer to that order must wait too.
      */
     boolean isExclusive()
     {
@@ -259,7 +260,8 @@ final class OrderMessageHandler
     {
         if (error.isOutcomeUnknown())
         {
-            // FIX has no message for this, and any kind of reject would invite a second order.
+            // Log out, because FIX has no message for an unknown outcome, and any reject would prompt the client to
+            // send a second order.
             queue.logOut(error.code() + " the outcome of MsgSeqNum " + message.seqNum() + " is unknown");
             finish();
         }
@@ -300,7 +302,7 @@ final class OrderMessageHandler
             }));
     }
 
-    /** The exchange has compared the ids with a chain's first order, although they may agree on its last. */
+    /** Corrects the error: the core compares both ids with a chain's first order, but they may match its last. */
     private ApiException withClosedChain(final ApiException error, final FoundOrder found)
     {
         if (!"F".equals(message.type()) || RejectCode.UNKNOWN_ORDER != error.reject() || !oldOrder().hasBoth() ||
@@ -319,14 +321,14 @@ final class OrderMessageHandler
         lookUp(oldOrder(), error, (found) -> rejectChange(error, found));
     }
 
-    /** Rejects F or G with the status of its order, which the core may still know after the model has evicted it. */
+    /** Rejects a cancel or replace with its order's status. The core may know that even if the model evicted it. */
     private void rejectChange(final ApiException error, final FoundOrder found)
     {
         final OrderIdentifier name = oldOrder();
         final String acceptedId = hints.acceptedIdOf(name.clientOrderId());
         if (null != acceptedId && (null == found.order() || found.isAmbiguous()))
         {
-            // The request was sent behind a change that has been rejected since (FIX 4.4, matrix D.2.c).
+            // The request was pipelined behind a change that has since been rejected (FIX 4.4, matrix D.2.c).
             lookUp(new OrderIdentifier(name.orderId(), acceptedId), error, (kept) -> rejectWithId(error, kept));
             return;
         }
@@ -365,7 +367,7 @@ final class OrderMessageHandler
         answer(rejects.change(message, reason, order, null != closed && closed.isOrderIdKnown()));
     }
 
-    /** F has paid for its command, but a G for an unknown order has sent none. */
+    /** Only a replace (G) is charged: for an unknown order it sent no command, while a cancel (F) already paid. */
     private boolean tryChargeQuery()
     {
         try
@@ -428,7 +430,7 @@ final class OrderMessageHandler
         return -2011 == error.code();
     }
 
-    /** An error is null for a half that has not failed. */
+    /** Rejects a cancel-replace. Each error is null if its half did not fail. */
     private void rejectHalves(final ApiException cancelError, final ApiException orderError)
     {
         if (null != cancelError)
@@ -491,7 +493,8 @@ final class OrderMessageHandler
             {
                 if (mayRetry && RejectCode.AMEND_NOT_SMALLER == error.reject())
                 {
-                    // Fills have overtaken the amendment, so the rest is to be cancelled.
+                    // Fills arrived before the amendment and reached its quantity, so the remainder of the order must
+                    // be cancelled.
                     change(name, isAtLevel8, false);
                 }
                 else
@@ -598,7 +601,7 @@ final class OrderMessageHandler
         consumer.accept(null != latest && instrumentId == latest.instrumentId() ? latest : null);
     }
 
-    /** The query route finds the end of a chain in the store, unless it must take the id for its own order. */
+    /** The query route finds a chain's last order in the store, unless it must treat the id as a single order's. */
     private void followEvicted(final OrderInfo replaced, final Consumer<OrderInfo> consumer)
     {
         final Route route =
@@ -626,7 +629,7 @@ final class OrderMessageHandler
         });
     }
 
-    /** An order that was replaced through another API ends its own chain. Only the store or the core can tell. */
+    /** An order that another API replaced is the last of its chain. Only the store or the core can show that. */
     private boolean isEndOfChain(final OrderInfo found, final OrderInfo replaced)
     {
         final boolean isOwnEnd = found instanceof OrderReport report ? ChainRole.NONE == report.chainRole() :
@@ -703,7 +706,7 @@ final class OrderMessageHandler
     /** Whether the core, at feature level 9, still knows the order's id if an earlier attempt has traded. */
     private boolean isGuardedByCore()
     {
-        // Either clock may be behind, and the message may have waited.
+        // Take the later time, because either clock may be behind, and the message may have waited in a queue.
         final long nowUs = Math.max(message.sendingTimeUs(), session.nowUs());
         return message.isSet(POSS_RESEND) && !session.key().dialect().reusesIdOfClosedOrder() &&
             message.has(TRANSACT_TIME) && nowUs - message.timeUs(TRANSACT_TIME) <= MAX_RESEND_AGE_US;

@@ -33,9 +33,9 @@ public final class OrderSessions
     final boolean rejectsContradictions;
     final ReportQueue.Budget budget = new ReportQueue.Budget(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_MESSAGE);
     final ConcurrentMap<Long, Integer> guardCounts = new ConcurrentHashMap<>();
-    /** The start is random, because an account may have connections at several gateways. */
+    /** Starts at a random value, so that ids do not collide when an account has connections at several gateways. */
     final AtomicLong connectionIds = new AtomicLong(new SecureRandom().nextLong(Long.MAX_VALUE / 2));
-    /** By account, the cancels on disconnect of all its orders that have yet to succeed. */
+    /** The account-wide cancels on disconnect that have not succeeded yet, by account id. */
     final ConcurrentMap<Long, CompletableFuture<Void>> pendingCancels = new ConcurrentHashMap<>();
     final ReplacedIdCache replacedIds = new ReplacedIdCache();
     final LevelProbe level;

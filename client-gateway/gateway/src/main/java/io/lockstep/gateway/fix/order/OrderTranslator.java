@@ -172,7 +172,7 @@ final class OrderTranslator
         return new Route("GET", ORDER, params);
     }
 
-    /** @param scopeTag has 1 for one symbol, and 7 for all. */
+    /** @param scopeTag the tag whose value is 1 for one symbol, and 7 for all symbols. */
     static Route openOrders(final String method, final FixFields request, final int scopeTag)
     {
         final boolean isOfSymbol = "1".equals(request.required(scopeTag));
@@ -280,7 +280,10 @@ final class OrderTranslator
         return type;
     }
 
-    /** Only a take profit that trails from the start has no direction. */
+    /**
+     * Whether the order is a stop loss rather than a take profit. Only a take profit that trails from the start may
+     * omit the trigger direction.
+     */
     private static boolean isStopLoss(final FixFields order, final FixProfile profile)
     {
         if (FixProfile.PLAIN == profile)

@@ -61,7 +61,7 @@ final class RejectWriter
         this.isPlain = FixProfile.PLAIN == session.profile();
     }
 
-    /** An id for a reply that no event stands behind. */
+    /** An id for a reply that does not correspond to any event. */
     String idOf(final FixMessage request)
     {
         return session.id() + '-' + request.serialNumber();

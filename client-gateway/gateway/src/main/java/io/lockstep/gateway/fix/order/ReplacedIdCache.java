@@ -4,8 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The ClOrdIDs that requests to replace an order have named recently. The core frees such an id, although it still
- * names a chain. Only a new order with one of them need wait for the read model, which knows the chain. Thread-safe.
+ * The ClOrdIDs that recent replace requests have named. The core frees such an id for reuse, although it still
+ * identifies a chain. So only a new order with one of these ids must wait for the read model, which knows the chain.
+ * Thread-safe.
  */
 final class ReplacedIdCache
 {

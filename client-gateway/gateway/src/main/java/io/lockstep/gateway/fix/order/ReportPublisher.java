@@ -61,8 +61,9 @@ public final class ReportPublisher implements ModelObserver
     }
 
     /**
-     * The event arrives later than the reply, because it passes through the archive. If the acceptance has the
-     * account's next number, no earlier report can be missing. So it is reported at once, and only the fills wait.
+     * Reports an acceptance from the cluster's reply, which arrives before the event because the event passes through
+     * the archive. If the acceptance has the account's next accountSeq, no earlier report can be missing. It is then
+     * reported at once, and only the fills wait for their events.
      */
     @Override
     public void onEarlyAcceptance(
@@ -156,7 +157,7 @@ public final class ReportPublisher implements ModelObserver
         logOutAll("the gateway has caught up with events that it has not reported");
     }
 
-    /** A silent session would look like an account without fills. */
+    /** Ends the sessions, because a client would mistake a silent session for an account without fills. */
     @Override
     public void onStopped(final long nowNs)
     {

@@ -40,7 +40,8 @@ final class ReportQueue
     private boolean isDraining;
 
     /**
-     * Bounds the backlogs of all sessions. Above {@code maxMessages}, no session may hold more than a hundredth of it.
+     * Bounds the total backlog of all sessions. While the total exceeds {@code maxMessages}, no session may hold more
+     * than a hundredth of that limit.
      */
     record Budget(long maxMessages, AtomicLong usedMessages)
     {
@@ -108,7 +109,10 @@ final class ReportQueue
         return report instanceof Report.OfOrder change && change.report().eventSeq() <= replayedEventSeq;
     }
 
-    /** The result must be the next message that is sent. */
+    /**
+     * Encodes a report, and records its id for the session's next message. The result must therefore be the next
+     * message that is sent.
+     */
     FixWriter encode(final Report report)
     {
         final FixWriter message = writer.write(report);
@@ -119,7 +123,10 @@ final class ReportQueue
         return message;
     }
 
-    /** Holds all but {@link #replay} until {@link #release}. On the event loop, as are those two. */
+    /**
+     * Holds back all messages except those of {@link #replay}, until {@link #release}. Call all three on the event
+     * loop.
+     */
     void hold()
     {
         isHeld = true;
@@ -133,7 +140,7 @@ final class ReportQueue
         drain();
     }
 
-    /** Goes on with the backlog, without its reports up to this event. */
+    /** Resumes sending the backlog, and skips its reports up to and including this event. */
     void release(final long eventSeq)
     {
         replayedEventSeq = eventSeq;
@@ -230,7 +237,7 @@ final class ReportQueue
         }
     }
 
-    /** On the event loop. A send may flush, and so call this again. */
+    /** Call it on the event loop. It may be re-entered, because a send may flush. */
     void drain()
     {
         if (!isDraining)

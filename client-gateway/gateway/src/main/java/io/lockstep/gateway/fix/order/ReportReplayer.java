@@ -24,15 +24,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Sends a session the reports that it has missed, while its live ones wait. The seam is the model's event at some time
- * after the subscription: the journal has all reports up to it, and the subscription all later ones. If the journal
- * cannot supply them, the session gets a reject and its open orders instead. Confined to the session's event loop.
+ * Sends a session the reports that it has missed, and holds back its live reports meanwhile. It switches over at an
+ * event that the model reaches after the subscription: the journal has all reports up to that event, and the
+ * subscription has all later ones. If the journal cannot supply the reports, the session gets a reject and its open
+ * orders instead. Confined to the session's event loop.
  */
 final class ReportReplayer
 {
     private static final long RETRY_MS = 100;
     private static final int MAX_ATTEMPTS = 100;
-    /** An ExecID from another gateway may be a little ahead of this one. */
+    /**
+     * The retries for an ExecID that this gateway does not know yet. It may come from another gateway that is slightly
+     * ahead.
+     */
     private static final int MAX_ATTEMPTS_AHEAD = 50;
     private static final int TOO_OLD = -1127;
 
@@ -54,7 +58,10 @@ final class ReportReplayer
         accountId = session.key().accountId();
     }
 
-    /** The report after which a Logon wants all others, or null. Resends cover a continued session's earlier ones. */
+    /**
+     * The last report that the client already has, so that all later ones are replayed; null for no replay. A continued
+     * session gets its earlier reports through FIX resends.
+     */
     static ReportId startOf(final FixSession session)
     {
         final String text = session.logon().optional(OrderTags.LAST_EXEC_ID);
@@ -121,7 +128,7 @@ final class ReportReplayer
             () -> fetch(() -> shared.store.after(accountId, last.accountSeq(), seamEventSeq)));
     }
 
-    /** They queue behind the live reports that they include. */
+    /** Queues the state of each open order behind the live reports that this state already reflects. */
     private void sendOpenOrders(final String reason)
     {
         final ReportWriter writer = shared.newWriter(session);

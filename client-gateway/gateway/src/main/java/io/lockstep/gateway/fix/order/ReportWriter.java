@@ -103,7 +103,10 @@ final class ReportWriter
     static final String NO_ORDER_ID = "NONE";
 
     private static final int AVERAGE_EXTRA_DECIMALS = 6;
-    /** A client may validate the codes against its dictionary, so the limit on fills has that of an IOC order. */
+    /**
+     * Binance's codes for expiry reasons. A client may validate them against its dictionary, so FILL_LIMIT_EXCEEDED
+     * reuses the code of an expired IOC order.
+     */
     private static final Map<String, String> EXPIRY_REASONS = Map.of(
         "REJECTED", "1", "EXCHANGE_CANCELED", "2", "OCO_TRIGGER", "3", "OTO_PHASE_ONE_EXPIRED", "4",
         "UNFILLED_IOC_QUANTITY_EXPIRED", "5", "UNFILLED_FOK_ORDER_EXPIRED", "6", "INSUFFICIENT_LIQUIDITY", "7",
@@ -155,7 +158,7 @@ final class ReportWriter
         // FIX 4.4 reports an unsolicited cancel under the order's own ClOrdID.
         final boolean isByStaff = isPlain && '4' == execType && order.isCancelledByStaff();
         final String cancelId = isByStaff ? "" : order.cancelClientOrderId();
-        // An event changes an order at most once.
+        // The eventSeq and the order id make a unique ExecID, because an event changes an order at most once.
         final FixWriter message = beginReport(order)
             .add(EXEC_ID, report.eventSeq() + "-" + order.orderId())
             .add(EXEC_TYPE, execType)
@@ -166,7 +169,7 @@ final class ReportWriter
         {
             if ('D' == execType)
             {
-                // A partial decline of OrderQty, or the exchange's own action.
+                // Reason 5 is a partial decline of OrderQty, and 8 is the exchange's own action.
                 message.add(EXEC_RESTATEMENT_REASON, OrderChange.DECREMENTED == report.change() ? 5 : 8);
             }
             message.add(
@@ -218,7 +221,10 @@ final class ReportWriter
         };
     }
 
-    /** FIX 4.4 reports that as a change of OrderQty to CumQty, which fills the order. */
+    /**
+     * Whether the order was reduced to its filled quantity. FIX 4.4 reports that as a change of OrderQty to CumQty,
+     * which makes the order filled.
+     */
     private boolean isReducedToFilled(final OrderInfo order)
     {
         return isPlain && CloseReason.REDUCED_TO_FILLED == order.closeReason();

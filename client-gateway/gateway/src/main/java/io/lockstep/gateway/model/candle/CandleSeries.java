@@ -144,9 +144,9 @@ final class CandleSeries
     }
 
     /**
-     * A trade that a store must have to replace the evicted candles; 0 if none has followed them. After a start from a
-     * node snapshot, the first candle here lacks its beginning. A store never catches up with a long candle that is
-     * still open, so its first trade must do.
+     * The trade id that the store must have reached to supply the evicted candles; 0 if no trade has followed them. It
+     * lies in the first retained candle, which lacks its beginning after a start from a node snapshot. For a candle
+     * longer than a second it is the first trade, because the store never catches up with a candle that is still open.
      */
     long tradeIdAfterEvicted()
     {

@@ -11,17 +11,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A page of candles that begins before those that the model keeps. The store has its earlier part. Immutable, so that a
- * thread that may block can complete it.
+ * A page of candles that begins before the oldest candle in the model, so its earlier part must come from the store.
+ * Immutable, so that it can be completed on a thread that may block.
  *
  * @param offsetMs the time zone's offset from UTC.
  * @param firstBeginMs the epoch time at which the page's first candle opens, unless the market's first trade is later.
  * @param lastBeginMs the latest epoch time at which a candle may open.
  * @param partMs the length of the stored candles from which the page is merged.
  * @param keptFromMs the epoch time from which the model's candles are complete; a multiple of {@code partMs}.
- * @param kept the model's candles from that time on that have trades. The first may be the end of a candle only.
+ * @param kept the model's candles from that time on that have trades. The first may be only the last part of a candle.
  * @param tradeId the store must have the trades up to this one; 0 for the market's last trade.
- * @param past null unless the market has one.
+ * @param past the market's synthetic past; null if it has none.
  */
 public record EvictedCandlePage(
     CandleInterval interval,

@@ -24,7 +24,10 @@ final class SyntheticPast
     private static final double MAX_MOVE = 0.04;
     /** Mean reversion: the chance of a move away from the first price falls by this much per unit of log return. */
     private static final double REVERSION = 0.2;
-    /** The average turnover of a step, in smallest orders. It resembles the market simulator's. */
+    /**
+     * The average turnover of a step, as a multiple of the minimum order size. It is similar to the market simulator's
+     * turnover.
+     */
     private static final double ORDERS_PER_STEP = 50;
     /** Keeps the turnover of a month within a long. */
     private static final double MAX_TICK_LOTS_PER_STEP = 5e10;

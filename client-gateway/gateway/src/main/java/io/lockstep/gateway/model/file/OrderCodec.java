@@ -87,7 +87,7 @@ public final class OrderCodec
         return 0 == fields.memoSize() ? fields : fields.memo(image.bytes(known.memo()));
     }
 
-    /** Every execution report is written, so the two directions are apart here: writing allocates nothing. */
+    /** Writing is separate from reading here, so that it allocates nothing. It runs for every execution report. */
     private static void writeTerms(final ModelSerializer image, final OrderView order)
     {
         image.value(order.orderId());

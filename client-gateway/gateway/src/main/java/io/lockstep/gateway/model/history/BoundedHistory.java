@@ -18,11 +18,17 @@ import java.util.function.UnaryOperator;
 public final class BoundedHistory<T extends EvictableRecord>
 {
     private static final int SHRINK_FACTOR = 4;
-    /** In a full pool, most histories alternate between no entry and a few. */
+    /**
+     * An array up to this capacity is kept when it empties, because in a full pool most histories alternate between no
+     * entry and a few.
+     */
     private static final int MAX_KEPT_CAPACITY = 5;
 
     private RingLayout<T> layout = RingLayout.ofReferences();
-    /** The layout's array; null without capacity. A collection would cost a further cache miss at each change. */
+    /**
+     * The entries, in an array of the layout's type; null while the capacity is 0. A collection would cost an extra
+     * cache miss at each change.
+     */
     private Object ring;
     private int capacity;
     private int head;
@@ -32,7 +38,7 @@ public final class BoundedHistory<T extends EvictableRecord>
     private long firstDroppedNs = Long.MAX_VALUE;
     private long lastDroppedNs = -1;
     private long lastDroppedEventSeq;
-    /** Its number in the pool, while it has entries. */
+    /** This history's index in its pool, while it has entries. */
     int handle = HistoryEvictor.NONE;
 
     /**

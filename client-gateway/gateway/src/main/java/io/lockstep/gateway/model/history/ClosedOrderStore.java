@@ -15,7 +15,7 @@ public final class ClosedOrderStore
     private static final int ACCOUNT_ID_OFFSET = 8;
     private static final int ID_LENGTH_OFFSET = 20;
     private static final int ID_OFFSET = 24;
-    /** These count from the end of the client order id. */
+    /** The following offsets are relative to the end of the client order id. */
     private static final int CREATE_TIME_OFFSET = 56;
     private static final int UPDATE_TIME_OFFSET = 112;
     private static final int EVENT_SEQ_OFFSET = 120;
@@ -72,7 +72,7 @@ public final class ClosedOrderStore
             return slab.getLong(slot, endOfId() + EVENT_SEQ_OFFSET);
         }
 
-        /** Only such an order can continue a chain. */
+        /** Whether the order has extra fields. Only an order with them can be a replacement in a chain. */
         public boolean hasExtras()
         {
             return 0 != slab.getShort(slot, endOfId() + HAS_EXTRAS_OFFSET);

@@ -23,8 +23,9 @@ public final class HistoryEvictor<T extends EvictableRecord>
     private final List<BoundedHistory<T>> histories = new ArrayList<>();
     private final IntArrayList freeHandles = new IntArrayList();
     /**
-     * The next and the previous handle in the circular list of all histories of one length. References would dirty so
-     * many cards that each young collection would scan all histories.
+     * The next and the previous handle in the circular list of all histories of one length. These are ints, because
+     * updating references would dirty so many entries of the GC's card table that each young collection would scan all
+     * histories.
      */
     private final IntArrayList links = new IntArrayList();
     /** The least recently changed history of each length. */

@@ -6,15 +6,18 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.Arrays;
 
 /**
- * Serialized records in slots of one size, which are reused. A history's entry outlives young collections, so as an
- * object it would fill the old generation, and each full collection would have to mark it. A long record takes a chain
- * of slots. The slab never shrinks. Not thread-safe.
+ * Stores serialized records in reusable slots of a fixed size. History entries survive young collections, so as objects
+ * they would fill the old generation, and each full collection would have to mark them. A long record takes a chain of
+ * slots. The slab never shrinks. Not thread-safe.
  */
 public final class RecordSlab
 {
     private static final int CHUNK_BITS = 9;
     private static final int CHUNK_MASK = (1 << CHUNK_BITS) - 1;
-    /** A slot begins with the next slot of its record, or with the complement of the bytes that it holds. */
+    /**
+     * Each slot begins with a link: the record's next slot, or in its last slot the bitwise complement of the number of
+     * bytes used.
+     */
     private static final int LINK_LENGTH = Integer.BYTES;
     private static final int NO_SLOT = -1;
 

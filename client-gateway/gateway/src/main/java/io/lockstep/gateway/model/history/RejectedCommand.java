@@ -38,7 +38,7 @@ public record RejectedCommand(
 {
     public static RejectedCommand of(final CommandRejectedDecoder event)
     {
-        // The null value of an optional id is negative.
+        // An absent optional id has a negative SBE null value, which is mapped to 0.
         return new RejectedCommand(
             event.eventHeader().eventSeq(), event.eventHeader().clusterTimeNs(), event.accountId(),
             CommandNames.of(event.refTemplateId()), event.code().name(), Math.max(0, event.instrumentId()),

@@ -36,7 +36,10 @@ public record SealedKey(
         return 0 == sealed.length;
     }
 
-    /** An import names no issuer, and nor does a key that rotates itself, which shows only until its next change. */
+    /**
+     * Whether the key was created or rotated through the API. An imported key has no issuer. Neither has a key that
+     * rotated itself; its version then equals its issue time, but only until its next change.
+     */
     public boolean wasIssuedByApi()
     {
         return !issuedBy.isEmpty() || version == issuedTimeNs;

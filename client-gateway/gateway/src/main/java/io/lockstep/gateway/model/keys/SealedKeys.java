@@ -18,10 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * The exchange's API keys, the revoked ones included. The model's thread changes them, and any thread may read them.
+ * The exchange's API keys, including revoked ones. The model's thread changes them, and any thread may read them.
  * <p>
- * An event overwrites what it changes. So a key that was saved later than the rest of the model is right again once the
- * replay has passed that point.
+ * An event overwrites the fields that it changes. So if a key was saved at a later event than the rest of the model, it
+ * is correct again once the replay has passed that event.
  */
 public final class SealedKeys
 {
@@ -36,7 +36,10 @@ public final class SealedKeys
     private BiConsumer<SealedKey, SealedKey> listener;
     private volatile boolean areLocked;
 
-    /** After a restore, no key may act until the lost revocations are applied. */
+    /**
+     * Whether all keys are locked. After a restore, no key may be used until the lost revocations have been applied
+     * again.
+     */
     public boolean areLocked()
     {
         return areLocked;
@@ -156,7 +159,7 @@ public final class SealedKeys
         }
     }
 
-    /** Reuses a known key's object, which the map and the list keep anyway. */
+    /** Returns a known key's existing digest object, to save heap: the map and the list retain that object anyway. */
     private KeyDigest digestOf(final long high, final long low)
     {
         final KeyDigest digest = new KeyDigest(high, low);

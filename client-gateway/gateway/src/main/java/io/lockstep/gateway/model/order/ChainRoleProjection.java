@@ -19,12 +19,15 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayQueue;
 
 /**
- * Derives from the events what the core records only from feature level 9 on: the place in a chain of each closed order
- * that it remembers. Not thread-safe.
+ * Derives from the events the chain role of each closed order that the core remembers. The core itself records these
+ * roles only from feature level 9 on. Not thread-safe.
  */
 public final class ChainRoleProjection
 {
-    /** The core remembers 262,144 closed orders. The rest is a margin for the age of its report. */
+    /**
+     * The core remembers 262,144 closed orders. The extra capacity covers orders that close after the core has sent its
+     * report.
+     */
     static final int CAPACITY = 327_680;
 
     private final EventView view = new EventView();
@@ -38,9 +41,12 @@ public final class ChainRoleProjection
     private long lowestOrderId;
     private long highestOrderId;
     private boolean isSkippingCommand;
-    /** Whether the current command has only begun, or has only announced its order. */
+    /**
+     * Whether the current command has not placed an order yet: it has emitted no event, or only events that announce
+     * its order.
+     */
     private boolean isCommandsFirstOrder = true;
-    /** Of the current command. Either may come first. */
+    /** The replaced order and the chain id of the current command. Their events may arrive in either order. */
     private long replacedOrderId = OrderInfo.NONE;
     private long chainOrderId = OrderInfo.NONE;
 
@@ -77,7 +83,7 @@ public final class ChainRoleProjection
     /** Events are missing before the next one, which may be in the middle of a command. */
     public void onGap()
     {
-        // What the interrupted command has closed may have begun a chain.
+        // Forget the role of the order that the interrupted command replaced, because it may have begun a chain.
         closedRoles.remove(replacedOrderId);
         replacedOrderId = OrderInfo.NONE;
         chainOrderId = OrderInfo.NONE;
@@ -98,7 +104,8 @@ public final class ChainRoleProjection
         {
             return ChainRole.UNKNOWN;
         }
-        // Only its replacement tells whether an order has begun a chain. Any other role is fixed when it is placed.
+        // Whether an order began a chain is known only from its replacement. Any other role is fixed when the order is
+        // placed.
         final boolean mayBeFirst = CloseReason.REPLACED == closed.closeReason();
         final boolean isUndecided = mayBeFirst || orderId < lowestOrderId;
         final ChainRole ofOpen = openRoles.getOrDefault(orderId, isUndecided ? ChainRole.UNKNOWN : ChainRole.NONE);

@@ -19,7 +19,10 @@ public final class ClientOrderIdIndex
     private static final long SEED = new SecureRandom().nextLong();
 
     private final KeyedSet<OrderView> openOrders = new KeyedSet<>(ClientOrderIdIndex::keyOf);
-    /** If two ids have the same 64-bit key, the cluster or the store must answer for the older order. */
+    /**
+     * If two client order ids hash to the same 64-bit key, the older order is not found here, and the cluster or the
+     * store must supply it.
+     */
     private final Long2LongHashMap closedSlotByKey = new Long2LongHashMap(NO_SLOT);
     private final byte[] evictedId = new byte[ClosedOrderStore.MAX_ID_LENGTH];
     private final ClosedOrderStore closedOrders;

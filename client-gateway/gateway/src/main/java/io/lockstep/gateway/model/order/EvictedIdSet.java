@@ -5,8 +5,8 @@ import org.agrona.collections.LongArrayQueue;
 import org.agrona.collections.LongHashSet;
 
 /**
- * One order id for each chain of which the model has evicted an order. It is exact for the latest chains, and errs
- * towards a chain for older ids. Not thread-safe.
+ * One order id for each chain from which the model has evicted an order. The set is exact for recent chains. An older
+ * id is conservatively treated as possibly belonging to a chain. Not thread-safe.
  */
 public final class EvictedIdSet
 {

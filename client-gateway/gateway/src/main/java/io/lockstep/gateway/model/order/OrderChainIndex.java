@@ -9,10 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Leads from the earlier ids of an order to the latest order of its chain. Not thread-safe. */
+/** Maps the earlier ids of an order to the latest order of its cancel-replace chain. Not thread-safe. */
 public final class OrderChainIndex
 {
-    /** As many as there are amendments in the model. */
+    /** Equals the maximum number of amendments that the model retains. */
     private static final int MAX_ALIASES = 100_000;
 
     /** Only chains with a replacement. */
@@ -24,12 +24,12 @@ public final class OrderChainIndex
     private long lastEvictedEventSeq;
     private long highestOrderId;
 
-    /** @param eventSeq the order got the alias no later than with this event. */
+    /** @param eventSeq an upper bound for the event at which the order got the alias. */
     private record Alias(long chainOrderId, long eventSeq)
     {
     }
 
-    /** Takes every order of the model, of a chain or not. */
+    /** Call it for every order of the model, whether or not the order belongs to a chain. */
     public void add(final OrderView order)
     {
         highestOrderId = Math.max(highestOrderId, order.orderId());
@@ -80,7 +80,10 @@ public final class OrderChainIndex
         return evictedChains;
     }
 
-    /** The ids of the evicted orders that have ended a chain, whose earlier orders had fills or had none. */
+    /**
+     * The ids of the evicted orders that were the last of a chain. {@code isAfterFills} selects the chains whose
+     * earlier orders had fills, or those whose earlier orders had none.
+     */
     public EvictedIdSet evictedEnds(final boolean isAfterFills)
     {
         return isAfterFills ? evictedEndsAfterFills : otherEvictedEnds;
@@ -104,7 +107,7 @@ public final class OrderChainIndex
         return latestByChain.get(chainOrderId);
     }
 
-    /** Remembers a client order id that means the order, although the order does not have it. */
+    /** Remembers a client order id that refers to the order, although it is not the order's current one. */
     public void addAlias(final OrderView order, final String clientOrderId)
     {
         chainsByAlias.put(

@@ -38,7 +38,7 @@ public record PreventedMatch(
         return matchId;
     }
 
-    /** The later order, because a history keeps the highest order id that it has evicted. */
+    /** Returns the higher of the two order ids, because a history tracks the highest order id that it has evicted. */
     @Override
     public long orderId()
     {

@@ -8,17 +8,20 @@ import io.lockstep.projection.OrderView;
 import io.lockstep.sbe.common.OrderStatus;
 
 /**
- * One change or fill of an order, with all that any protocol reports about it.
+ * One change or fill of an order, with all the data that any protocol reports about it.
  *
  * @param accountSeq {@link #UNNUMBERED} for the close of an order whose replacement is accepted in the same event.
- * @param order as it was after the event. The acceptance of a trailing stop already has its trail.
- * @param change null for a fill, but COMPLETED for a fill after which the rest of a quote quantity buys nothing.
+ * @param order the order after the event. At the acceptance of a trailing stop, it already includes the trailing terms.
+ * @param change null for a fill, but COMPLETED for a fill after which the remaining quote quantity is too small to buy
+ *     anything.
  * @param fill null unless the event is a trade.
  * @param preventedMatch null unless self-trade prevention caused the change. The journal does not keep it.
- * @param replacedClientOrderId empty unless the order is accepted as the replacement of this one.
- * @param replacedOrderId of that order; {@link OrderInfo#NONE} otherwise, and if release 0.7.0 has stored the report.
- * @param finalCumQuantity of an order by quote quantity, at the end of the command; {@link OrderInfo#NONE} for other
- *     orders. The journal does not keep it.
+ * @param replacedClientOrderId the client order id of the replaced order; empty unless this is the acceptance of a
+ *     replacement.
+ * @param replacedOrderId the id of the replaced order; {@link OrderInfo#NONE} if there is none, or if release 0.7.0
+ *     stored the report.
+ * @param finalCumQuantity for an order by quote quantity, its filled quantity at the end of the command; {@link
+ *     OrderInfo#NONE} for other orders. The journal does not keep it.
  */
 public record ChangeReport(
     long accountSeq,
