@@ -224,12 +224,12 @@ final class BatchingTransport implements ClusterTransport, ClusterTransport.Rece
         receiver.onDisconnected();
     }
 
-    /** The gathered commands are resent in their order. A new session may reach a restored cluster of a lower level. */
     public void onSessionEnded(final SessionEndReason reason)
     {
         receiver.onSessionEnded(reason);
     }
 
+    /** The gathered commands are resent in their order. A new session may reach a restored cluster of a lower level. */
     private void startAnew()
     {
         dropBatch();
