@@ -196,7 +196,7 @@ final class CorrectionApplier
         {
             final boolean keepsStatus = restrictions.isLiftedBy(correction);
             final Reply result =
-                callWithRoom(reason, keepsStatus ? (to) -> setFeeGroup(to, correction) : command(correction));
+                keepsStatus ? call(reason, (to) -> setFeeGroup(to, correction)) : callWithRoom(reason, correction);
             outcome = outcome(correction, result);
             detail = RejectCode.NONE != result.rejectCode() ? result.rejectCode().name() :
                 keepsStatus ? STATUS_KEPT : "";
@@ -213,16 +213,16 @@ final class CorrectionApplier
      * Sends a command. If it is rejected as BUSY, applies the lost change of the transfer capacity and retries. Limits
      * are otherwise applied last, because a lower one would reject corrections.
      */
-    private Reply callWithRoom(final String reason, final ToLongFunction<ExchangeCommands> command) throws IOException
+    private Reply callWithRoom(final String reason, final Correction correction) throws IOException
     {
-        final Reply reply = call(reason, command);
-        if (RejectCode.BUSY != reply.rejectCode() || null == capacityChange)
+        final Reply reply = call(reason, command(correction));
+        if (RejectCode.BUSY != reply.rejectCode() || correction.transferId().isEmpty() || null == capacityChange)
         {
             return reply;
         }
         call(REASON_PREFIX + " room for the corrections", command(capacityChange));
         capacityChange = null;
-        return call(reason, command);
+        return call(reason, command(correction));
     }
 
     private ToLongFunction<ExchangeCommands> command(final Correction it) throws IOException
