@@ -135,6 +135,11 @@ final class LostHistoryReader
             record.onRange(range, "the rows of the CQL store");
             tables.skippedSeqs(range).forEach(
                 (eventSeq) -> record.onMissing("event " + eventSeq + ": an operator had the CQL store skip it"));
+            final EventRange withoutOrders = tables.withoutOrders(range);
+            if (null != withoutOrders)
+            {
+                record.onMissing("events " + withoutOrders + ": their orders, because the CQL store omitted those");
+            }
             if (tables.completeSeq() < rowsEndSeq)
             {
                 record.onMissing("events " + new EventRange(Math.max(lastSeq, tables.completeSeq()) + 1, rowsEndSeq) +
@@ -153,7 +158,8 @@ final class LostHistoryReader
     private void onUnaudited(final EventRange range)
     {
         record.onMissing("events " + range + ": changes of API keys, of limits and of approval rules" +
-            (tables.hasLedger() ? "" : ", and money") + ", because the CQL store has no audit trail of them");
+            (tables.hasLedgerFrom(range.firstSeq()) ? "" : ", and money") +
+            ", because the CQL store has no audit trail of them");
     }
 
     private void skipTo(final long eventSeq)

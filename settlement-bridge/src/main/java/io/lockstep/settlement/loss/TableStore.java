@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,8 +40,8 @@ final class TableStore
     private long completeSeq;
     private boolean hasBlocks;
     private final boolean hasOrders;
-    /** The first event from which the audit trail is complete. */
-    private long auditedFromSeq = Long.MAX_VALUE;
+    /** By the id of a coverage: the first event from which its tables are complete. */
+    private final Map<String, Long> sinceSeqs = new HashMap<>();
     /** The blocks have every event of the latest range up to this one. */
     private long blocksSeq;
 
@@ -65,7 +66,7 @@ final class TableStore
             filling.stream().filter((group) ->
                 CoverageTracker.idsOf(group).contains(row.text("id")) && row.number("event_seq") < completeSeq)
                 .forEach(incomplete::add);
-            auditedFromSeq = CoverageTracker.AUDIT.equals(row.text("id")) ? row.number("since_seq") : auditedFromSeq;
+            sinceSeqs.put(row.text("id"), row.number("since_seq"));
         });
     }
 
@@ -90,9 +91,24 @@ final class TableStore
         return eventSeqs;
     }
 
-    boolean hasLedger()
+    /** Whether the ledger has the rows of every event from this one on. */
+    boolean hasLedgerFrom(final long eventSeq)
     {
-        return !incomplete.contains(TableGroup.LEDGER);
+        return !incomplete.contains(TableGroup.LEDGER) &&
+            sinceSeqs.getOrDefault(CoverageTracker.LEDGER, 1L) <= eventSeq;
+    }
+
+    /** Returns the events of a range that passed while the order tables were omitted, or null if there are none. */
+    EventRange withoutOrders(final EventRange range)
+    {
+        final long firstSeq = Math.max(range.firstSeq(), blocksSeq + 1);
+        final long lastSeq = Math.min(range.lastSeq(), ordersSinceSeq() - 1);
+        return incomplete.contains(TableGroup.ORDERS) || firstSeq > lastSeq ? null : new EventRange(firstSeq, lastSeq);
+    }
+
+    private long ordersSinceSeq()
+    {
+        return sinceSeqs.getOrDefault(CoverageTracker.ORDERS, 1L);
     }
 
     /**
@@ -135,20 +151,19 @@ final class TableStore
     {
         final List<byte[]> events = new ArrayList<>();
         final RowEventEncoder encoder = new RowEventEncoder(events::add);
-        readAuditTrail(range, events);
+        final long auditedFromSeq = sinceSeqs.getOrDefault(CoverageTracker.AUDIT, Long.MAX_VALUE);
+        if (auditedFromSeq <= range.lastSeq())
+        {
+            // An interrupted trail has earlier rows too. Those events are rebuilt below, and must not count twice.
+            readAuditTrail(new EventRange(Math.max(range.firstSeq(), auditedFromSeq), range.lastSeq()), events);
+        }
         if (auditedFromSeq > range.firstSeq())
         {
             final EventRange before = new EventRange(range.firstSeq(), Math.min(range.lastSeq(), auditedFromSeq - 1));
             unaudited.accept(before);
             rebuildChanges(before, hasAccount, encoder);
         }
-        if (hasOrders)
-        {
-            // The two rows of a replacement have one event, and must keep their order through the stable sort.
-            final Deque<Fields> oldestFirst = new ArrayDeque<>();
-            tables.readOrderHistory(range.firstSeq(), range.lastSeq(), oldestFirst::addFirst);
-            oldestFirst.forEach(encoder::orderChanged);
-        }
+        rebuildOrders(range, encoder);
         tables.readTrades(sharedTradeId, range.firstSeq(), range.lastSeq(), encoder::trade);
         final EventView view = new EventView();
         final ToLongFunction<byte[]> seqOf = (event) -> view.wrap(new UnsafeBuffer(event), 0).header().eventSeq();
@@ -156,6 +171,24 @@ final class TableStore
         exact.values().stream().filter((event) -> range.contains(seqOf.applyAsLong(event))).forEach(events::add);
         events.sort(Comparator.comparingLong(seqOf));
         return events;
+    }
+
+    private void rebuildOrders(final EventRange range, final RowEventEncoder encoder)
+    {
+        if (!hasOrders)
+        {
+            return;
+        }
+        if (ordersSinceSeq() > 1 || sinceSeqs.getOrDefault(CqlSink.MAIN, Long.MAX_VALUE) > 1)
+        {
+            // An account may have begun buckets while the tables were not written, and no key leads to those.
+            scan("order_history", "event_seq", range, encoder::orderChanged);
+            return;
+        }
+        // The two rows of a replacement have one event, and must keep their order through the stable sort.
+        final Deque<Fields> oldestFirst = new ArrayDeque<>();
+        tables.readOrderHistory(range.firstSeq(), range.lastSeq(), oldestFirst::addFirst);
+        oldestFirst.forEach(encoder::orderChanged);
     }
 
     private void readAuditTrail(final EventRange range, final List<byte[]> events)

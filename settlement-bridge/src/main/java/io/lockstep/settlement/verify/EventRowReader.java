@@ -107,7 +107,7 @@ public final class EventRowReader
         return rows;
     }
 
-    /** Passes on the rows of order_history, each account's latest first. */
+    /** Passes on the rows of order_history, each account's latest first. The table must never have been omitted. */
     public void readOrderHistory(final long firstSeq, final long lastSeq, final Consumer<Fields> target)
     {
         // Find the accounts from their balances: an open order holds funds, and closing an order changes a balance.
@@ -150,7 +150,24 @@ public final class EventRowReader
             era++;
         }
         while (bucket[0] == era * RowMapper.ROWS_PER_BUCKET - 1);
+        // An earlier release may have begun a bucket without listing it.
+        while (hasRows(Table.ORDER_HISTORY, accountId, bucket[0] + 1) ||
+            hasRows(Table.USER_TRADES, accountId, bucket[0] + 1))
+        {
+            bucket[0]++;
+        }
         return bucket[0];
+    }
+
+    private boolean hasRows(final Table table, final long accountId, final long bucket)
+    {
+        final boolean[] hasRows = {false};
+        source.readBackwards(table, List.of(accountId, bucket), (row) ->
+        {
+            hasRows[0] = true;
+            return false;
+        });
+        return hasRows[0];
     }
 
     /** Returns a consumer that drops the rows whose column names an event outside a range. */

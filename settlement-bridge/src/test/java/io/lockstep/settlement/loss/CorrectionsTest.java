@@ -395,7 +395,8 @@ class CorrectionsTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"no audit trail", "no history tables", "an unfinished fill", "a skipped event"})
+    @ValueSource(strings = {
+        "no audit trail", "no history tables", "an unfinished fill", "a skipped event", "late order tables"})
     void shouldStayClosedWhenTheCqlStoreHasOnlyAPart(final String lack) throws IOException
     {
         try (RestoreFixture restore = cut(1))
@@ -408,10 +409,48 @@ class CorrectionsTest
                     new TableStore(new MemoryTables(restore.lost), Set.of(TableGroup.ORDERS));
                 case "an unfinished fill" ->
                     new TableStore(new MemoryTables(restore.lost).fillingOrders(), Set.of());
+                case "late order tables" ->
+                {
+                    final MemoryTables late = new MemoryTables(restore.lost);
+                    late.add("history_progress", Map.of("id", "orders", "since_seq", lastSeq, "event_seq", lastSeq));
+                    yield new TableStore(late, Set.of());
+                }
                 default -> restore.tablesThatSkipped(lastSeq);
             };
 
             assertMustReconcile(restore, restore.record(restore.sharedSeq, tables));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void shouldMoveMoneyOnceWhenTheAuditTrailWasInterrupted(final long seed) throws IOException
+    {
+        try (RestoreFixture restore = cut(seed))
+        {
+            final MemoryTables tables = new MemoryTables(restore.lost);
+            tables.rows("history_progress").stream().filter((row) -> "audit".equals(row.get("id")))
+                .forEach((row) -> row.put("since_seq", (long)restore.lost.size()));
+
+            restore.apply(restore.record(restore.sharedSeq, new TableStore(tables, Set.of())).get(0));
+
+            assertEquals(new HistoryOutcome(restore.lost).totals, new HistoryOutcome(restore.restoredEvents()).totals);
+        }
+    }
+
+    @Test
+    void shouldFindOrdersInBucketsThatBeganWhileTheirTablesWereOmitted() throws IOException
+    {
+        try (RestoreFixture restore = cut(1))
+        {
+            final MemoryTables tables = new MemoryTables(restore.lost);
+            tables.rows("order_history").forEach((row) -> row.put("bucket", 7L));
+            tables.add("history_progress", Map.of("id", "orders", "since_seq", 2L, "event_seq", 1L << 20));
+
+            final LossRecord record = restore.record(restore.sharedSeq, new TableStore(tables, Set.of())).get(0);
+
+            assertEquals(List.of(), restore.apply(record));
+            assertCorrected(restore);
         }
     }
 

@@ -372,19 +372,20 @@ class RangeReadsTest
     {
         trade(1, "wide");
         system.tables.rows("order_history").clear();
-        for (final long bucket : List.of(0L, 99_998L, 99_999L, 100_000L))
+        for (final long bucket : List.of(0L, 99_998L, 99_999L, 100_000L, 100_001L))
         {
-            system.tables.add("filled_buckets",
-                Map.of("of_table", "order_history", "owner_id", ALICE, "era", bucket / 100_000, "bucket", bucket));
+            // An earlier release may have begun the last bucket without listing it.
+            system.tables.add("filled_buckets", Map.of("of_table", "order_history", "owner_id", ALICE,
+                "era", Math.min(bucket, 100_000) / 100_000, "bucket", Math.min(bucket, 100_000)));
             system.tables.add("order_history",
                 Map.of("user_id", ALICE, "bucket", bucket, "account_seq", bucket * 100_000, "event_seq", bucket));
         }
         system.tables.rowWith("balances", "user_id").putAll(Map.of("user_id", ALICE, "frozen", 1L));
 
         final List<Long> found = new ArrayList<>();
-        new EventRowReader(system.tables).readOrderHistory(99_999, 100_000, (row) -> found.add(row.number("bucket")));
+        new EventRowReader(system.tables).readOrderHistory(99_999, 100_001, (row) -> found.add(row.number("bucket")));
 
-        assertEquals(List.of(100_000L, 99_999L), found);
+        assertEquals(List.of(100_001L, 100_000L, 99_999L), found);
     }
 
     @Test
