@@ -108,7 +108,7 @@ final class InstrumentUpdateHandler
         return outcome.reject(code);
     }
 
-    /** Returns a stored last or best price under new rules. Only lower feature levels round it to fit them. */
+    /** Returns a stored price after the instrument's rules change. Below feature level 8 it is rounded to fit. */
     private long remembered(final long price, final InstrumentDefinition next)
     {
         return Feature.EXACT_PRICES.isOn(state.featureLevel) ? price : next.fit(price);

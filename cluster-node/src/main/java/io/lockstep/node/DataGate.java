@@ -72,8 +72,8 @@ final class DataGate
     }
 
     /**
-     * Call it before the peers can ask for the standing. Otherwise an empty node of a new cluster would seem to have a
-     * log, and its peers would wait for it.
+     * Call it before the peers can ask whether this node has a log. An unverified node reports DAMAGED, so the
+     * peers of a new cluster would assume a log, and wait for this empty node.
      */
     void verifyIfEmpty()
     {

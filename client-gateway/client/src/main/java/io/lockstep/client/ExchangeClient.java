@@ -213,7 +213,7 @@ public final class ExchangeClient extends ExchangeCommands implements AutoClosea
 
     /**
      * Returns an id for the exchange history to which the report or snapshot being delivered belongs. Persist it with
-     * that accountSeq, for {@link Context#followAccount(long, long, long)}. It changes with each session.
+     * that message's accountSeq, for {@link Context#followAccount(long, long, long)}. Each session has a new id.
      */
     public long historyId()
     {

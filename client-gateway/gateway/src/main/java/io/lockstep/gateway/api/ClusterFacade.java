@@ -191,7 +191,7 @@ public final class ClusterFacade
         return readOrElse(call, query, ClusterFacade::busy);
     }
 
-    /** Throws the busy error. It is the fallback for a read as long as the request has applied no command. */
+    /** Throws BUSY for a read that failed. Use it only before any command is applied: BUSY invites a retry. */
     public static <T> T busy()
     {
         throw modelIsBehind();

@@ -62,7 +62,7 @@ final class VolumeSample
         isPartial = entries.size() == MAX_ROWS;
     }
 
-    /** A row that the scan rejects must not decide how the others are read. */
+    /** Whether a row is a valid candle. An invalid row must not influence how the volume column is read. */
     private static boolean isCandle(final TextRow row, final ColumnLayout layout, final CellParser parser)
     {
         final double low = parser.approximate(layout.cell(row, Column.LOW));

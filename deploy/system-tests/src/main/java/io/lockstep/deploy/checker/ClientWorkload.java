@@ -58,7 +58,7 @@ public final class ClientWorkload implements Workload
     }
 
     /**
-     * @param agreedEventSeq requires that all nodes are equal, and returns their last eventSeq.
+     * @param agreedEventSeq asserts that all nodes have the same events, and returns their last eventSeq.
      * @param hasReplays false if the run begins with an earlier release.
      */
     public ClientWorkload(

@@ -208,8 +208,8 @@ public final class UpCommand extends InstanceCommand
     }
 
     /**
-     * Returns null if the folder is already the event archive. Its storage may be unmounted, and a new marker must not
-     * be written then.
+     * Returns the folder to set up as the event archive, or null if none is named or it is the archive already. An
+     * existing archive may be unmounted, and setting it up again would mark the empty mount point as an archive.
      */
     private Path newEventArchive(final Instance instance, final LocalExchange exchange)
     {

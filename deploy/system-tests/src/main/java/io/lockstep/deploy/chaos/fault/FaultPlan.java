@@ -77,7 +77,7 @@ public record FaultPlan(Map<ChaosFault, Integer> numbers)
         upgraded                0 0   0 0    0 0
         """;
 
-    /** The presets that have a plan. */
+    /** The presets of the chaos command. Each has a column in the table above, with its numbers of faults. */
     public enum Column
     {
         CLUSTER, CLIENTS, INSTALLED
