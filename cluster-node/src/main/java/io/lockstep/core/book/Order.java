@@ -99,10 +99,17 @@ public final class Order extends OffHeapRecord
     Order create(final OrderDraft draft, final int extension)
     {
         final boolean isByQuote = NULL_VALUE == draft.quantityLots;
+        final boolean hasStop = NULL_VALUE != draft.stopTicks || 0 != draft.trailingBps;
         // New memory is not zeroed, and prefetching follows the links even of an order that was never in a list.
         link(NONE, NONE);
         putInt(ACCOUNT_INDEX, draft.accountIndex);
-        putInt(CODES, OrderCodes.of(draft, 0 != extension));
+        // Computed here on purpose: C2 would inline a shorter method, and then lack the budget to inline the event.
+        putInt(CODES, Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
+            draft.orderType.code() << OrderCodes.TYPE_SHIFT |
+            draft.timeInForce.code() << OrderCodes.TIME_IN_FORCE_SHIFT |
+            draft.selfTradePrevention.code() << OrderCodes.SELF_TRADE_PREVENTION_SHIFT |
+            (isByQuote ? OrderCodes.BY_QUOTE : 0) | (hasStop ? OrderCodes.HAS_STOP | OrderCodes.WAITING : 0) |
+            (0 == extension ? 0 : OrderCodes.EXTENDED));
         putLong(ORDER_ID, draft.orderId);
         putLong(PRICE_TICKS, draft.priceTicks);
         putLong(LEAVES_LOTS, isByQuote ? 0 : draft.quantityLots);

@@ -4,8 +4,6 @@ import io.lockstep.core.types.OrderType;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
 
-import static io.lockstep.core.types.Quantities.NULL_VALUE;
-
 /** The bits of the word in an {@link Order}'s record that has its book side, its enums and its flags. */
 final class OrderCodes
 {
@@ -33,16 +31,5 @@ final class OrderCodes
 
     private OrderCodes()
     {
-    }
-
-    /** Returns the word of a new order. */
-    static int of(final OrderDraft draft, final boolean isExtended)
-    {
-        final boolean isByQuote = NULL_VALUE == draft.quantityLots;
-        final boolean hasStop = NULL_VALUE != draft.stopTicks || 0 != draft.trailingBps;
-        return Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
-            draft.orderType.code() << TYPE_SHIFT | draft.timeInForce.code() << TIME_IN_FORCE_SHIFT |
-            draft.selfTradePrevention.code() << SELF_TRADE_PREVENTION_SHIFT | (isByQuote ? BY_QUOTE : 0) |
-            (hasStop ? HAS_STOP | WAITING : 0) | (isExtended ? EXTENDED : 0);
     }
 }
