@@ -13,6 +13,9 @@ import io.lockstep.core.types.Invariants;
  * form a queue of pages, so the memory follows the largest size, and not the capacity. A bucket holds the position of
  * its latest key, and each key links to the previous one. A chain ends at the first position that has left the queue,
  * so an expiry never updates the index.
+ * <p>
+ * A bucket also has a Bloom filter of its chain, because each step along a chain is a cache miss. An expired key leaves
+ * its bits set. The false positive that follows walks the whole chain, and rebuilds the filter.
  */
 public final class TradedIdLog
 {
@@ -35,7 +38,10 @@ public final class TradedIdLog
      */
     private static final int MAX_PAGES =
         ceilingPowerOfTwo((ExchangeLimits.MAX_TRADED_IDS + 2 * ExchangeLimits.MAX_OPEN_ORDERS) / PAGE_KEYS + 3);
-    private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 8);
+    private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 16);
+    /** The position of the latest key, and then the filter. */
+    private static final int BUCKET_LENGTH = 2 * Integer.BYTES;
+    private static final int FILTER_OFFSET = Integer.BYTES;
     /** Keys are indexed in batches of this size, so that their cache misses overlap. */
     private static final int BATCH = 32;
 
@@ -45,7 +51,7 @@ public final class TradedIdLog
      * The buckets are never cleared. A stale position is harmless: it is outside the queue, or leads to keys that do
      * not match.
      */
-    private final OffHeapMemory buckets = new OffHeapMemory((long)BUCKETS * Integer.BYTES);
+    private final OffHeapMemory buckets = new OffHeapMemory((long)BUCKETS * BUCKET_LENGTH);
     private final int[] pageTable = new int[MAX_PAGES];
     private final int[] freePages = new int[MAX_PAGES];
     private final int[] countsBySecond = new int[SECOND_MASK + 1];
@@ -186,7 +192,7 @@ public final class TradedIdLog
         unlistedBuckets[unlistedCount++] = bucket(key);
         if (BATCH == unlistedCount)
         {
-            buckets.prefetch(unlistedBuckets, BATCH, Integer.BYTES);
+            buckets.prefetch(unlistedBuckets, BATCH, BUCKET_LENGTH);
             listLatest();
         }
     }
@@ -207,14 +213,17 @@ public final class TradedIdLog
         for (int i = 0; i < unlistedCount; i++)
         {
             final int position = tail - unlistedCount + i;
-            final long bucketOffset = (long)unlistedBuckets[i] * Integer.BYTES;
+            final long bucketOffset = (long)unlistedBuckets[i] * BUCKET_LENGTH;
             final int latest = buckets.getInt(bucketOffset);
+            final boolean hasChain = Integer.compareUnsigned(latest - head, position - head) < 0;
+            final int filter = hasChain ? buckets.getInt(bucketOffset + FILTER_OFFSET) : 0;
+            final long key = pages.getLong(keyOffset(position));
             // A maker may reuse one id for every order. To keep the chain short, the new key replaces an equal key at
             // the head of the chain, which would expire earlier anyway.
-            final boolean isRepeated = Integer.compareUnsigned(latest - head, position - head) < 0 &&
-                pages.getLong(keyOffset(latest)) == pages.getLong(keyOffset(position));
+            final boolean isRepeated = mayHave(filter, key) && pages.getLong(keyOffset(latest)) == key;
             pages.putInt(linkOffset(position), isRepeated ? pages.getInt(linkOffset(latest)) : latest);
             buckets.putInt(bucketOffset, position);
+            buckets.putInt(bucketOffset + FILTER_OFFSET, filter | filterBits(key));
         }
         unlistedCount = 0;
     }
@@ -223,8 +232,16 @@ public final class TradedIdLog
     boolean contains(final long idHash, final boolean mayReuseId)
     {
         listLatest();
+        final long bucketOffset = (long)bucket(idHash) * BUCKET_LENGTH;
+        return mayHave(buckets.getInt(bucketOffset + FILTER_OFFSET), idHash) &&
+            chainContains(bucketOffset, idHash, mayReuseId);
+    }
+
+    private boolean chainContains(final long bucketOffset, final long idHash, final boolean mayReuseId)
+    {
+        int filter = 0;
         int later = tail;
-        int position = buckets.getInt((long)bucket(idHash) * Integer.BYTES);
+        int position = buckets.getInt(bucketOffset);
         while (Integer.compareUnsigned(position - head, later - head) < 0)
         {
             final long key = pages.getLong(keyOffset(position));
@@ -232,9 +249,11 @@ public final class TradedIdLog
             {
                 return true;
             }
+            filter |= filterBits(key);
             later = position;
             position = pages.getInt(linkOffset(position));
         }
+        buckets.putInt(bucketOffset + FILTER_OFFSET, filter);
         return false;
     }
 
@@ -243,7 +262,7 @@ public final class TradedIdLog
     {
         if (head != tail)
         {
-            buckets.prefetch(idHashes, count, Integer.BYTES);
+            buckets.prefetch(idHashes, count, BUCKET_LENGTH);
         }
     }
 
@@ -268,6 +287,17 @@ public final class TradedIdLog
     private static int bucket(final long key)
     {
         return (int)(key >>> Integer.SIZE) & BUCKETS - 1;
+    }
+
+    /** Two of 32 bits. They depend neither on the key's flag nor on its bucket. */
+    private static int filterBits(final long key)
+    {
+        return 1 << (int)(key >>> 1 & 31) | 1 << (int)(key >>> 6 & 31);
+    }
+
+    private static boolean mayHave(final int filter, final long key)
+    {
+        return (filter & filterBits(key)) == filterBits(key);
     }
 
     private static int pageSlot(final int position)
