@@ -29,7 +29,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * The CQL store as a source. It has rows instead of events, so it is read only for the events that no other source
- * has. It scans the tables of the current state, and the ledger only for events that precede the audit trail.
+ * has. It scans the tables of the current state, and reads the history tables by key. It also scans the ledger for
+ * events that precede the audit trail, and order_history if that table does not begin at the first event.
  */
 final class TableStore
 {
