@@ -103,7 +103,8 @@ public final class Order extends OffHeapRecord
         // New memory is not zeroed, and prefetching follows the links even of an order that was never in a list.
         link(NONE, NONE);
         putInt(ACCOUNT_INDEX, draft.accountIndex);
-        // Computed here on purpose: C2 would inline a shorter method, and then lack the budget to inline the event.
+        // Do not extract this expression. C2 would inline the shorter method into OrderCommandHandler.place, and then
+        // reach its inlining limit before the code that encodes the acceptance event.
         putInt(CODES, Books.sideNumber(draft.instrument.instrumentId(), draft.side) |
             draft.orderType.code() << OrderCodes.TYPE_SHIFT |
             draft.timeInForce.code() << OrderCodes.TIME_IN_FORCE_SHIFT |
