@@ -406,7 +406,7 @@ final class OrderCommandHandler
             if (null != replacement.options && replaced.orderId() == replacement.options.get(OrderField.CHAIN_ORDER_ID))
             {
                 final int placeInList = replaced.placeInList();
-                replaced.onClosed(replaced.status(), CloseReason.REPLACED, ChainRole.FIRST);
+                replaced.onClosed(replaced.status(), CloseReason.REPLACED, ChainRole.FIRST, replaced.closedIdHash());
                 replaced.placeInList(placeInList);
             }
         }

@@ -49,7 +49,7 @@ public final class Order extends OffHeapRecord
     private static final int ORDER_ID = 16;
     private static final int PRICE_TICKS = 24;
     private static final int LEAVES_LOTS = 32;
-    /** A closed order reuses this field for the index of its steps. */
+    /** A closed order reuses this field for the hash of its account and client order id. */
     private static final int HELD_AMOUNT = 40;
     private static final int REQUEST_TIME_NS = 48;
     /** A closed order reuses this field for its status, close reason, chain role and place in a list. */
@@ -63,6 +63,7 @@ public final class Order extends OffHeapRecord
     /** An order with an extension record stores the reference to that record here. */
     private static final int ID_WORD_1 = 96;
     private static final int CREATE_TIME_NS = 104;
+    /** A closed order reuses this field for the index of its steps. */
     private static final int RECEIVE_HANDLE = 112;
     private static final int NEXT_BY_ID = 116;
     private static final int NEXT_OF_ACCOUNT = 120;
@@ -248,13 +249,13 @@ public final class Order extends OffHeapRecord
     /** Returns the units of the order's ticks and lots. A closed order keeps those that it closed with. */
     public Steps steps()
     {
-        return isClosed() ? instrument().steps((int)getLong(HELD_AMOUNT)) : instrument().steps();
+        return isClosed() ? instrument().steps(getInt(RECEIVE_HANDLE)) : instrument().steps();
     }
 
     /** Sets the units of a closed order that is restored from a snapshot. */
     public void restoreSteps(final Steps steps)
     {
-        putLong(HELD_AMOUNT, instrument().indexOf(steps));
+        putInt(RECEIVE_HANDLE, instrument().indexOf(steps));
     }
 
     /** Returns a reused object, valid until the next call on this order. */
@@ -683,15 +684,19 @@ public final class Order extends OffHeapRecord
         link(NONE, NONE);
     }
 
-    /**
-     * Records the final status: FILLED, CANCELED or EXPIRED. This overwrites {@link #payHandle} and
-     * {@link #heldAmount}, which only an open order needs.
-     */
-    public void onClosed(final OrderStatus status, final CloseReason reason, final ChainRole role)
+    /** Records the final status: FILLED, CANCELED or EXPIRED. It overwrites the handles and the held amount. */
+    public void onClosed(final OrderStatus status, final CloseReason reason, final ChainRole role, final long idHash)
     {
         set(OrderCodes.CLOSED, true);
         putInt(PAY_HANDLE, status.code() | reason.code() << 8 | role.code() << 16);
-        putLong(HELD_AMOUNT, instrument().stepsIndex());
+        putInt(RECEIVE_HANDLE, instrument().stepsIndex());
+        putLong(HELD_AMOUNT, idHash);
+    }
+
+    /** Returns the hash of a closed order's account and client order id. */
+    public long closedIdHash()
+    {
+        return getLong(HELD_AMOUNT);
     }
 
     public boolean isClosed()

@@ -18,7 +18,12 @@ final class ClientIdHash
 
     int of(final long accountId, final RequestId clientId)
     {
-        return (int)(wide(accountId, clientId) >>> Integer.SIZE);
+        return narrow(wide(accountId, clientId));
+    }
+
+    static int narrow(final long wideHash)
+    {
+        return (int)(wideHash >>> Integer.SIZE);
     }
 
     /** Returns all 64 bits, of which {@link #of} is the upper half. */

@@ -68,16 +68,16 @@ public final class ClosedOrders
     }
 
     void add(
-        final Order order, final int idHash, final OrderStatus status, final CloseReason reason, final ChainRole role)
+        final Order order, final long idHash, final OrderStatus status, final CloseReason reason, final ChainRole role)
     {
         if (WINDOW == size)
         {
             leaveWindow();
         }
-        ring.put(next, order).onClosed(status, reason, role);
+        ring.put(next, order).onClosed(status, reason, role, idHash);
         next = next + 1 & MASK;
         size++;
-        unlistedIdHashes[unlistedCount] = idHash;
+        unlistedIdHashes[unlistedCount] = ClientIdHash.narrow(idHash);
         unlistedBuckets[unlistedCount++] = (int)order.orderId() & MASK;
         count(order.owner());
         if (0 == (next & BATCH - 1))

@@ -159,8 +159,7 @@ public final class OrderRegistry
     {
         if (keepsTradedIds && order.cumLots() > 0)
         {
-            tradedIds.add(TradedIdLog.key(
-                hash.wide(order.accountId(), order.clientOrderId()), order.closeReason().isCancelByOwner()));
+            tradedIds.add(TradedIdLog.key(order.closedIdHash(), order.closeReason().isCancelByOwner()));
         }
     }
 
@@ -237,13 +236,13 @@ public final class OrderRegistry
      */
     public void end(final Order order, final OrderStatus status, final CloseReason reason, final ChainRole role)
     {
-        final int idHash = hash.of(order);
+        final long idHash = hash.wide(order.accountId(), order.clientOrderId());
         if (order.isListed())
         {
             openCount--;
             openById.remove(order);
             byAccount.remove(order);
-            index.onClosed(order.owner(), order, idHash);
+            index.onClosed(order.owner(), order, ClientIdHash.narrow(idHash));
         }
         closed.add(order, idHash, status, reason, role);
     }

@@ -106,7 +106,8 @@ class ClosedOrdersTest
         samples.draft.requestTimeNs = requestTimesNs[index];
         // Ids are not in the order of ending, as orders rest for some time.
         final Order order = samples.create(orderId(index), owner);
-        closed.add(order, idHash(index), OrderStatus.CANCELED, CloseReason.USER_REQUEST, ChainRole.UNKNOWN);
+        final long wideHash = (long)idHash(index) << Integer.SIZE;
+        closed.add(order, wideHash, OrderStatus.CANCELED, CloseReason.USER_REQUEST, ChainRole.UNKNOWN);
         samples.memory.discard(order);
     }
 
