@@ -44,6 +44,15 @@ public final class CommandPrefetcher
         order = state.memory.newView();
     }
 
+    /**
+     * Commits the memory of the tables that commands reach at random. Call it before the first command of a core that
+     * serves clients. A short-lived core is faster without it.
+     */
+    public void preTouch()
+    {
+        registry.tradedIds().preTouch();
+    }
+
     /** Whether the books are large enough for prefetching to save more than it costs. */
     public boolean isWorthwhile()
     {

@@ -100,6 +100,7 @@ public final class ExchangeClusteredService implements DeferringService
         revoker = new SessionRevoker(isAdmitted, status.issuedPrincipals());
         verdicts.commands.preTouch();
         verdicts.requests.preTouch();
+        core.prefetcher().preTouch();
     }
 
     /** @param between lets tests insert a listener between the core and the event publishers. */

@@ -1,6 +1,7 @@
 package io.lockstep.core.order;
 
 import io.lockstep.core.memory.OffHeapMemory;
+import io.lockstep.core.memory.OffHeapRecord;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Invariants;
 
@@ -31,7 +32,7 @@ public final class TradedIdLog
 
     private static final int PAGE_SHIFT = 12;
     private static final int PAGE_KEYS = 1 << PAGE_SHIFT;
-    private static final int PAGE_LENGTH = PAGE_KEYS * (Long.BYTES + Integer.BYTES);
+    private static final int PAGE_LENGTH = PAGE_KEYS * Entry.LENGTH;
     /**
      * Includes room beyond the capacity: open orders can still close when the log is full, and each close evicts at
      * most two orders.
@@ -39,26 +40,27 @@ public final class TradedIdLog
     private static final int MAX_PAGES =
         ceilingPowerOfTwo((ExchangeLimits.MAX_TRADED_IDS + 2 * ExchangeLimits.MAX_OPEN_ORDERS) / PAGE_KEYS + 3);
     private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 16);
-    /** The position of the latest key, and then the filter. */
-    private static final int BUCKET_LENGTH = 2 * Integer.BYTES;
-    private static final int FILTER_OFFSET = Integer.BYTES;
-    /** Keys are indexed in batches of this size, so that their cache misses overlap. */
+    /** Keys are listed in the queue and the index in batches of this size, so that their cache misses overlap. */
     private static final int BATCH = 32;
 
-    /** Each page has its keys, then their links. */
     private final OffHeapMemory pages = new OffHeapMemory(PAGE_LENGTH);
     /**
-     * The buckets are never cleared. A stale position is harmless: it is outside the queue, or leads to keys that do
+     * The buckets need no clearing. A stale position is harmless: it is outside the queue, or leads to keys that do
      * not match.
      */
-    private final OffHeapMemory buckets = new OffHeapMemory((long)BUCKETS * BUCKET_LENGTH);
+    private final OffHeapMemory buckets = new OffHeapMemory((long)BUCKETS * Bucket.LENGTH);
+    private final Entry entry = new Entry(pages);
+    private final Bucket bucket = new Bucket(buckets);
     private final int[] pageTable = new int[MAX_PAGES];
     private final int[] freePages = new int[MAX_PAGES];
     private final int[] countsBySecond = new int[SECOND_MASK + 1];
+    private final long[] unlistedKeys = new long[BATCH];
     private final int[] unlistedBuckets = new int[BATCH];
     private int pageCount;
     private int freePageCount;
     private int unlistedCount;
+    /** A Bloom filter of the batch. With it a lookup seldom reads the batch, and never has to list it early. */
+    private long unlistedFilter;
     /** Positions wrap around, so only their differences are compared. Fresh buckets hold 0, which precedes the head. */
     private int head = PAGE_KEYS;
     private int tail = PAGE_KEYS;
@@ -83,9 +85,16 @@ public final class TradedIdLog
         return isReusable ? idHash | REUSABLE : idHash & ~REUSABLE;
     }
 
+    /** Commits the memory of the index, so that no command takes a page fault in it. The log must be empty. */
+    public void preTouch()
+    {
+        Invariants.require(0 == size(), "the index is cleared only before its first key");
+        buckets.clear();
+    }
+
     public int size()
     {
-        return tail - head;
+        return tail - head + unlistedCount;
     }
 
     public boolean isFull()
@@ -183,16 +192,12 @@ public final class TradedIdLog
 
     private void append(final long evictedSecond, final long key)
     {
-        if (0 == (tail & PAGE_KEYS - 1))
-        {
-            pageTable[pageSlot(tail)] = newPage();
-        }
-        pages.putLong(keyOffset(tail++), key);
         countsBySecond[(int)evictedSecond & SECOND_MASK]++;
-        unlistedBuckets[unlistedCount++] = bucket(key);
-        if (BATCH == unlistedCount)
+        unlistedFilter |= unlistedBit(key);
+        unlistedKeys[unlistedCount] = key;
+        unlistedBuckets[unlistedCount] = bucket(key);
+        if (BATCH == ++unlistedCount)
         {
-            buckets.prefetch(unlistedBuckets, BATCH, BUCKET_LENGTH);
             listLatest();
         }
     }
@@ -210,51 +215,74 @@ public final class TradedIdLog
 
     private void listLatest()
     {
+        buckets.prefetch(unlistedBuckets, unlistedCount, Bucket.LENGTH);
         for (int i = 0; i < unlistedCount; i++)
         {
-            final int position = tail - unlistedCount + i;
-            final long bucketOffset = (long)unlistedBuckets[i] * BUCKET_LENGTH;
-            final int latest = buckets.getInt(bucketOffset);
-            final boolean hasChain = Integer.compareUnsigned(latest - head, position - head) < 0;
-            final int filter = hasChain ? buckets.getInt(bucketOffset + FILTER_OFFSET) : 0;
-            final long key = pages.getLong(keyOffset(position));
-            // A maker may reuse one id for every order. To keep the chain short, the new key replaces an equal key at
-            // the head of the chain, which would expire earlier anyway.
-            final boolean isRepeated = mayHave(filter, key) && pages.getLong(keyOffset(latest)) == key;
-            pages.putInt(linkOffset(position), isRepeated ? pages.getInt(linkOffset(latest)) : latest);
-            buckets.putInt(bucketOffset, position);
-            buckets.putInt(bucketOffset + FILTER_OFFSET, filter | filterBits(key));
+            list(unlistedKeys[i]);
         }
         unlistedCount = 0;
+        unlistedFilter = 0;
+    }
+
+    private void list(final long key)
+    {
+        if (0 == (tail & PAGE_KEYS - 1))
+        {
+            pageTable[pageSlot(tail)] = newPage();
+        }
+
+        final int latest = bucket.of(key).latest();
+        final int filter = Integer.compareUnsigned(latest - head, tail - head) < 0 ? bucket.filter() : 0;
+        // A maker may reuse one id for every order. To keep the chain short, the new key replaces an equal key at the
+        // head of the chain, which would expire earlier anyway.
+        final int previous = mayHave(filter, key) && entryAt(latest).key() == key ? entry.previous() : latest;
+        entryAt(tail).set(key, previous);
+        bucket.set(tail++, filter | filterBits(key));
     }
 
     /** @param mayReuseId whether the command may use the id of an order that its owner has cancelled. */
     boolean contains(final long idHash, final boolean mayReuseId)
     {
-        listLatest();
-        final long bucketOffset = (long)bucket(idHash) * BUCKET_LENGTH;
-        return mayHave(buckets.getInt(bucketOffset + FILTER_OFFSET), idHash) &&
-            chainContains(bucketOffset, idHash, mayReuseId);
+        return (0 != (unlistedFilter & unlistedBit(idHash)) && batchContains(idHash, mayReuseId)) ||
+            (mayHave(bucket.of(idHash).filter(), idHash) && chainContains(idHash, mayReuseId));
     }
 
-    private boolean chainContains(final long bucketOffset, final long idHash, final boolean mayReuseId)
+    private boolean batchContains(final long idHash, final boolean mayReuseId)
+    {
+        for (int i = 0; i < unlistedCount; i++)
+        {
+            if (blocks(unlistedKeys[i], idHash, mayReuseId))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Walks the chain of the current bucket. */
+    private boolean chainContains(final long idHash, final boolean mayReuseId)
     {
         int filter = 0;
         int later = tail;
-        int position = buckets.getInt(bucketOffset);
+        int position = bucket.latest();
         while (Integer.compareUnsigned(position - head, later - head) < 0)
         {
-            final long key = pages.getLong(keyOffset(position));
-            if (key == key(idHash, false) || (!mayReuseId && key == key(idHash, true)))
+            final long key = entryAt(position).key();
+            if (blocks(key, idHash, mayReuseId))
             {
                 return true;
             }
             filter |= filterBits(key);
             later = position;
-            position = pages.getInt(linkOffset(position));
+            position = entry.previous();
         }
-        buckets.putInt(bucketOffset + FILTER_OFFSET, filter);
+        bucket.set(bucket.latest(), filter);
         return false;
+    }
+
+    private static boolean blocks(final long key, final long idHash, final boolean mayReuseId)
+    {
+        return key == key(idHash, false) || (!mayReuseId && key == key(idHash, true));
     }
 
     /** Prefetches the buckets of ids, given the upper halves of their hashes. */
@@ -262,13 +290,14 @@ public final class TradedIdLog
     {
         if (head != tail)
         {
-            buckets.prefetch(idHashes, count, BUCKET_LENGTH);
+            buckets.prefetch(idHashes, count, Bucket.LENGTH);
         }
     }
 
     /** Passes all keys, oldest first, in an array that they are copied to. */
     public void forEach(final long[] keys, final KeyConsumer consumer)
     {
+        listLatest();
         int position = head;
         for (long evicted = second - RETENTION_S; evicted <= second; evicted++)
         {
@@ -277,7 +306,7 @@ public final class TradedIdLog
                 final int count = Math.min(left, keys.length);
                 for (int i = 0; i < count; i++)
                 {
-                    keys[i] = pages.getLong(keyOffset(position++));
+                    keys[i] = entryAt(position++).key();
                 }
                 consumer.accept(evicted, keys, count);
             }
@@ -295,6 +324,11 @@ public final class TradedIdLog
         return 1 << (int)(key >>> 1 & 31) | 1 << (int)(key >>> 6 & 31);
     }
 
+    private static long unlistedBit(final long key)
+    {
+        return 1L << (key >>> 11);
+    }
+
     private static boolean mayHave(final int filter, final long key)
     {
         return (filter & filterBits(key)) == filterBits(key);
@@ -305,18 +339,76 @@ public final class TradedIdLog
         return position >>> PAGE_SHIFT & MAX_PAGES - 1;
     }
 
-    private long pageOffset(final int position)
+    private Entry entryAt(final int position)
     {
-        return (long)pageTable[pageSlot(position)] * PAGE_LENGTH;
+        return entry.at(pageTable[pageSlot(position)] << PAGE_SHIFT | position & PAGE_KEYS - 1);
     }
 
-    private long keyOffset(final int position)
+    /** A key, and the position of the previous key in its chain. */
+    private static final class Entry extends OffHeapRecord
     {
-        return pageOffset(position) + (position & PAGE_KEYS - 1) * Long.BYTES;
+        private static final int PREVIOUS = Long.BYTES;
+        private static final int LENGTH = PREVIOUS + Integer.BYTES;
+
+        Entry(final OffHeapMemory memory)
+        {
+            super(memory, LENGTH);
+        }
+
+        Entry at(final int number)
+        {
+            moveTo(Integer.toUnsignedLong(number) * LENGTH);
+            return this;
+        }
+
+        long key()
+        {
+            return getLong(0);
+        }
+
+        int previous()
+        {
+            return getInt(PREVIOUS);
+        }
+
+        void set(final long key, final int previous)
+        {
+            putLong(0, key);
+            putInt(PREVIOUS, previous);
+        }
     }
 
-    private long linkOffset(final int position)
+    /** The position of a chain's latest key, and the chain's Bloom filter. */
+    private static final class Bucket extends OffHeapRecord
     {
-        return pageOffset(position) + PAGE_KEYS * Long.BYTES + (position & PAGE_KEYS - 1) * Integer.BYTES;
+        private static final int FILTER = Integer.BYTES;
+        private static final int LENGTH = FILTER + Integer.BYTES;
+
+        Bucket(final OffHeapMemory memory)
+        {
+            super(memory, LENGTH);
+        }
+
+        Bucket of(final long key)
+        {
+            moveTo((long)bucket(key) * LENGTH);
+            return this;
+        }
+
+        int latest()
+        {
+            return getInt(0);
+        }
+
+        int filter()
+        {
+            return getInt(FILTER);
+        }
+
+        void set(final int latest, final int filter)
+        {
+            putInt(0, latest);
+            putInt(FILTER, filter);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.core.order;
 
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
+import io.lockstep.core.types.InvariantViolation;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayDeque;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class TradedIdLogTest
@@ -55,6 +57,22 @@ class TradedIdLogTest
                 kept.forEach((entry) -> assertEquals(0 == (entry.key & 1), log.contains(entry.key, true)));
             }
         }
+    }
+
+    @Test
+    void shouldFindEachKeyAtOnceAfterAPreTouch()
+    {
+        log.preTouch();
+        for (int i = 1; i <= 100; i++)
+        {
+            final long idHash = Hashing64.finish(i);
+            assertFalse(log.contains(idHash, false));
+            log.add(TradedIdLog.key(idHash, 0 == i % 2));
+            assertTrue(log.contains(idHash, false));
+            assertEquals(0 != i % 2, log.contains(idHash, true));
+            assertEquals(i, log.size());
+        }
+        assertThrows(InvariantViolation.class, log::preTouch, "it would forget the keys");
     }
 
     @Test

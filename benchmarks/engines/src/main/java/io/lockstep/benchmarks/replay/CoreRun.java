@@ -70,6 +70,8 @@ final class CoreRun implements TimedRun
         encoded = CoreMode.UNHEARD == mode ? null : new EventEncoderFixture(folder);
         final ExchangeEvents events = null == encoded ? counter : encoded.listener();
         machine = new ExchangeStateMachine(events);
+        // A node does this at its start.
+        machine.prefetcher().preTouch();
         if (null != encoded)
         {
             encoded.beginCommand(PreparedCommands.OPENING_TIME_NS);
