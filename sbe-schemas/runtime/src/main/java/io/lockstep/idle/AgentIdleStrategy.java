@@ -92,7 +92,7 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
             {
                 final long sleepNs =
                     Math.min(timeoutNs.getAsLong(), group.isPolling() ? POLL_INTERVAL_NS : group.maxSleepNs());
-                if (!tryRunDriver(sleepNs))
+                if (!tryRunDriver(sleepNs, false))
                 {
                     sleep(sleepNs);
                 }
@@ -109,11 +109,14 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
             group.wakeDriver();
             group.wakeAgents(this);
         }
-        tryRunDriver(0);
+        tryRunDriver(0, true);
     }
 
-    /** @param sleepNs how long to wait for a datagram or a signal first. */
-    private boolean tryRunDriver(final long sleepNs)
+    /**
+     * @param sleepNs how long to wait for a datagram or a signal first.
+     * @param hasWorked whether the agent's duty cycle had work, and so may have offered messages.
+     */
+    private boolean tryRunDriver(final long sleepNs, final boolean hasWorked)
     {
         if (!group.tryBorrowDriver(this))
         {
@@ -121,9 +124,12 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
         }
         try
         {
-            hasDriver = true;
-            sleep(sleepNs);
-            group.borrowedDriver().run();
+            if (!hasWorked || !group.borrowedDriver().tryFlush())
+            {
+                hasDriver = true;
+                sleep(sleepNs);
+                group.borrowedDriver().run();
+            }
             // The driver has signalled this thread for what it received. The next duty cycle polls that data anyway.
             clearSignal();
             return true;

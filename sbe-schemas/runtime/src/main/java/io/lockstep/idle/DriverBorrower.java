@@ -16,6 +16,7 @@ final class DriverBorrower
     private final DriverIdleStrategy idleStrategy;
     private final Agent driver;
     private final ErrorHandler errorHandler;
+    private boolean isDrained;
 
     DriverBorrower(
         final SocketSleeper sleeper,
@@ -29,21 +30,47 @@ final class DriverBorrower
         this.errorHandler = errorHandler;
     }
 
-    /** Sends what has been offered, and receives what has arrived. */
+    /** Sends what has been offered, and receives what the last select has found. */
     void run()
     {
         for (int cycle = 0; cycle < MAX_CYCLES; cycle++)
         {
-            sleeper.clearSignal();
-            final int workCount = doWork();
-            idleStrategy.afterCycle(workCount);
-            if (workCount <= 0)
+            isDrained = !runCycle();
+            if (isDrained)
             {
                 return;
             }
+            sleeper.block(0);
         }
         // Work may be left, so the next sleep must not block.
         sleeper.wake();
+    }
+
+    /**
+     * Sends a short answer without a select, if the driver's last run has drained the sockets. That saves two system
+     * calls. It never succeeds twice in a row, so a busy agent cannot starve the sockets.
+     *
+     * @return false if the caller must still select and {@link #run}.
+     */
+    boolean tryFlush()
+    {
+        if (!isDrained)
+        {
+            return false;
+        }
+        isDrained = false;
+        final boolean hasSent = runCycle();
+        // Only a cycle without work shows that nothing is left to send.
+        return !hasSent || !runCycle();
+    }
+
+    /** Returns whether the driver had work. */
+    private boolean runCycle()
+    {
+        sleeper.clearSignal();
+        final int workCount = doWork();
+        idleStrategy.afterCycle(workCount);
+        return workCount > 0;
     }
 
     /** Blocks until a socket is readable, or a thread wakes the driver. */

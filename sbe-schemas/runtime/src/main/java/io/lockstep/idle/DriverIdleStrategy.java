@@ -48,6 +48,7 @@ final class DriverIdleStrategy implements IdleStrategy
         afterCycle(workCount);
         if (workCount > 0)
         {
+            group.driver().block(0);
             return;
         }
         if (group.lender().isWanted())
@@ -112,7 +113,6 @@ final class DriverIdleStrategy implements IdleStrategy
             group.wakeAgents(null);
         }
         group.coalescer().onWork();
-        group.driver().block(0);
     }
 
     @Override

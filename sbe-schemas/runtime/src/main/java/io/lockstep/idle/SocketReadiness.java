@@ -6,7 +6,8 @@ import java.nio.channels.SelectionKey;
 
 /**
  * Tracks whether the last select found a socket readable. Aeron reads every socket in every duty cycle, and this flag
- * avoids the system call for idle ones. The driver selects between any two cycles. Used by the driver's thread.
+ * avoids the system call for idle ones. A datagram waits in its socket until the next select. Used by the
+ * driver's thread.
  */
 final class SocketReadiness
 {

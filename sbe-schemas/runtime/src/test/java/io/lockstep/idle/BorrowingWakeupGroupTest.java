@@ -60,6 +60,21 @@ class BorrowingWakeupGroupTest extends CoalescingWakeupGroupTest
         });
     }
 
+    @Test
+    void shouldReceiveWhileTheAgentIsNeverIdle()
+    {
+        final Publication publication = connectAndBorrow();
+        receiver.receivingThread = null;
+        offer(publication, sentCount);
+
+        await(() ->
+        {
+            receiver.idleStrategy.idle(1);
+            return null != receiver.receivingThread;
+        });
+        assertSame(Thread.currentThread(), receiver.receivingThread);
+    }
+
     private Publication connectAndBorrow()
     {
         final Publication publication = connectAndSleep();
