@@ -124,12 +124,8 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
         }
         try
         {
-            if (!hasWorked || !group.borrowedDriver().tryFlush())
-            {
-                hasDriver = true;
-                sleep(sleepNs);
-                group.borrowedDriver().run();
-            }
+            hasDriver = true;
+            runDriver(group.borrowedDriver(), sleepNs, hasWorked);
             // The driver has signalled this thread for what it received. The next duty cycle polls that data anyway.
             clearSignal();
             return true;
@@ -138,6 +134,19 @@ public final class AgentIdleStrategy extends Sleeper implements IdleStrategy
         {
             hasDriver = false;
             group.lender().giveBack();
+        }
+    }
+
+    private void runDriver(final DriverBorrower driver, final long sleepNs, final boolean hasWorked)
+    {
+        if (hasWorked && driver.tryFlush())
+        {
+            return;
+        }
+        final boolean isSignalled = awaitSignal(sleepNs);
+        if (hasWorked || !isSignalled || !driver.tryDefer())
+        {
+            driver.run();
         }
     }
 

@@ -17,6 +17,7 @@ final class DriverBorrower
     private final Agent driver;
     private final ErrorHandler errorHandler;
     private boolean isDrained;
+    private boolean isDeferred;
 
     DriverBorrower(
         final SocketSleeper sleeper,
@@ -33,21 +34,57 @@ final class DriverBorrower
     /** Sends what has been offered, and receives what the last select has found. */
     void run()
     {
+        isDeferred = false;
         for (int cycle = 0; cycle < MAX_CYCLES; cycle++)
         {
-            isDrained = !runCycle();
+            isDrained = isLastCycle(runCycle());
             if (isDrained)
             {
                 return;
             }
-            sleeper.block(0);
         }
         // Work may be left, so the next sleep must not block.
         sleeper.wake();
     }
 
+    /** Selects for the next cycle, if there may be one. */
+    private boolean isLastCycle(final int workCount)
+    {
+        if (workCount <= 0)
+        {
+            return true;
+        }
+        sleeper.block(0);
+        // A driver counts a datagram's bytes as work. If it has counted nothing else, it has nothing to send.
+        if (workCount != sleeper.takeReceivedBytes() || sleeper.hasFoundData())
+        {
+            return false;
+        }
+        idleStrategy.afterCycle(0);
+        return true;
+    }
+
     /**
-     * Sends a short answer without a select, if the driver's last run has drained the sockets. That saves two system
+     * Lets a signalled agent work first, unless the last select has found data. The driver's cycle then follows that
+     * work, and also sends its result. It never succeeds twice without a cycle in between.
+     *
+     * @return false if the caller must still {@link #run}.
+     */
+    boolean tryDefer()
+    {
+        if (isDeferred || sleeper.hasFoundData())
+        {
+            return false;
+        }
+        isDeferred = true;
+        isDrained = true;
+        // The sleep may have consumed a signal for the driver, so the next sleep must not block.
+        sleeper.wake();
+        return true;
+    }
+
+    /**
+     * Sends a short answer without a select, if the last one has left the sockets drained. That saves two system
      * calls. It never succeeds twice in a row, so a busy agent cannot starve the sockets.
      *
      * @return false if the caller must still select and {@link #run}.
@@ -59,18 +96,20 @@ final class DriverBorrower
             return false;
         }
         isDrained = false;
-        final boolean hasSent = runCycle();
+        isDeferred = false;
+        final boolean hasSent = runCycle() > 0;
         // Only a cycle without work shows that nothing is left to send.
-        return !hasSent || !runCycle();
+        return !hasSent || runCycle() <= 0;
     }
 
-    /** Returns whether the driver had work. */
-    private boolean runCycle()
+    /** Returns the driver's work count. */
+    private int runCycle()
     {
+        sleeper.takeReceivedBytes();
         sleeper.clearSignal();
         final int workCount = doWork();
         idleStrategy.afterCycle(workCount);
-        return workCount > 0;
+        return workCount;
     }
 
     /** Blocks until a socket is readable, or a thread wakes the driver. */

@@ -75,6 +75,7 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
         final int transportIndex)
     {
         final int received = super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
+        group.driver().onReceived(length);
         if (!DataHeaderFlyweight.isHeartbeat(buffer, length))
         {
             group.coalescer().onDatagram(readiness, header.streamId());

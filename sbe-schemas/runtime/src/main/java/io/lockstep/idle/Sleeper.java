@@ -29,13 +29,19 @@ public class Sleeper
     /** Sleeps until a signal or the timeout. It may return spuriously, so the consumer must poll in a loop. */
     public final void sleep(final long timeoutNs)
     {
+        awaitSignal(timeoutNs);
+    }
+
+    /** As {@link #sleep}. Returns whether a producer has signalled. */
+    final boolean awaitSignal(final long timeoutNs)
+    {
         final Thread current = Thread.currentThread();
         if (current != thread)
         {
             thread = current;
         }
         block(state.compareAndSet(AWAKE, ASLEEP) ? timeoutNs : 0);
-        clearSignal();
+        return SIGNALLED == state.getAndSet(AWAKE);
     }
 
     /** Discards a signal. The consumer must poll afterwards, and then sees the work that the signal announced. */

@@ -31,6 +31,9 @@ final class SocketSleeper extends Sleeper
     private final SignalPipe[] pipes = new SignalPipe[PIPE_COUNT];
     private final ByteBuffer signals = ByteBuffer.allocateDirect(64);
     private volatile Selector selector;
+    private int selectedCount;
+    private int drainedPipeCount;
+    private int receivedBytes;
 
     private record SignalPipe(Pipe pipe, AtomicBoolean isClaimed, ByteBuffer signal)
     {
@@ -82,19 +85,33 @@ final class SocketSleeper extends Sleeper
     {
         try
         {
-            if (timeoutNs > 0)
-            {
-                selector.select(onSelected, (timeoutNs + MS_IN_NS - 1) / MS_IN_NS);
-            }
-            else
-            {
-                selector.selectNow(onSelected);
-            }
+            drainedPipeCount = 0;
+            selectedCount = timeoutNs > 0 ?
+                selector.select(onSelected, (timeoutNs + MS_IN_NS - 1) / MS_IN_NS) : selector.selectNow(onSelected);
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    /** Whether the last select has found a readable socket. */
+    boolean hasFoundData()
+    {
+        return selectedCount > drainedPipeCount;
+    }
+
+    void onReceived(final int bytes)
+    {
+        receivedBytes += bytes;
+    }
+
+    /** Returns the bytes of the data datagrams since the last call. */
+    int takeReceivedBytes()
+    {
+        final int bytes = receivedBytes;
+        receivedBytes = 0;
+        return bytes;
     }
 
     @Override
@@ -123,6 +140,7 @@ final class SocketSleeper extends Sleeper
 
     private void drainSignals(final Pipe pipe)
     {
+        drainedPipeCount++;
         try
         {
             if (pipe.source().read(signals.clear()) < 0)
