@@ -64,7 +64,7 @@ public final class CandidacyGuard
                     next.onFragment(buffer, offset, length, frame);
                 }
             });
-            executor.runAfterEachCycle(guard::withdrawNomination);
+            executor.runDuringElections(consensusModule, guard::withdrawNomination);
         }
         catch (final ReflectiveOperationException ex)
         {

@@ -1,5 +1,8 @@
 package io.lockstep.aeronpatch;
 
+import io.aeron.Counter;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -19,6 +22,10 @@ public final class ConsensusThreadExecutor
 
     private final AtomicReference<FutureTask<Void>> next = new AtomicReference<>();
     private volatile Runnable[] afterEachCycle = {};
+    private volatile Runnable[] duringElections = {};
+    private volatile Counter electionState;
+    /** The election tasks that have seen the last election closed; null while one is open. */
+    private Runnable[] settled = duringElections;
 
     /** Wraps the consensus module's idle strategy so that it runs the pending task first. */
     public IdleStrategy runWith(final IdleStrategy idleStrategy)
@@ -32,6 +39,30 @@ public final class ConsensusThreadExecutor
         afterEachCycle = ArrayUtil.add(afterEachCycle, task);
     }
 
+    /**
+     * Runs a task after each duty cycle of an election, and once after the election has closed. Outside elections the
+     * task would only cost cache misses on every wake-up.
+     */
+    public synchronized void runDuringElections(final ConsensusModule consensusModule, final Runnable task)
+    {
+        electionState = consensusModule.context().electionStateCounter();
+        duringElections = ArrayUtil.add(duringElections, task);
+    }
+
+    private void runElectionTasks()
+    {
+        final Runnable[] tasks = duringElections;
+        final boolean isClosed = 0 == tasks.length || ElectionState.CLOSED.code() == electionState.getPlain();
+        if (!isClosed || tasks != settled)
+        {
+            for (final Runnable task : tasks)
+            {
+                task.run();
+            }
+            settled = isClosed ? tasks : null;
+        }
+    }
+
     private void runNext()
     {
         // A plain read avoids the atomic swap in the usual case, in which no task is pending.
@@ -43,6 +74,7 @@ public final class ConsensusThreadExecutor
                 task.run();
             }
         }
+        runElectionTasks();
         for (final Runnable always : afterEachCycle)
         {
             always.run();

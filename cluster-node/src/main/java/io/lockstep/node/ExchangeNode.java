@@ -214,7 +214,7 @@ public final class ExchangeNode implements AutoCloseable
         hasChain = service instanceof DeferringService;
         integrity.start(consensusModule, contexts.consensusTasks(), eventDisk, clock);
         final ConsensusModule.Context context = consensusModule.context();
-        contexts.consensusTasks().runAfterEachCycle(new CatchUpTracker(
+        contexts.consensusTasks().runDuringElections(consensusModule, new CatchUpTracker(
             context.electionStateCounter()::get, context.commitPositionCounter()::get, divergenceMonitor.quorum()));
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
         // Disable flow control for a benchmark's service, because only the exchange's service publishes its position.
@@ -389,8 +389,8 @@ public final class ExchangeNode implements AutoCloseable
     {
         final ConsensusInternals consensus = new ConsensusInternals(consensusModule, contexts.consensusTasks());
         statusPages.onConsensusStarted(consensus);
-        contexts.consensusTasks().runAfterEachCycle(new FormerLeaderGuard(consensusModule));
-        contexts.consensusTasks().runAfterEachCycle(new JoinTimeoutExtender(consensusModule));
+        contexts.consensusTasks().runDuringElections(consensusModule, new FormerLeaderGuard(consensusModule));
+        contexts.consensusTasks().runDuringElections(consensusModule, new JoinTimeoutExtender(consensusModule));
         joinStallDetector = new JoinStallDetector(configuration.peers().leaderTimeout(), () -> status.logPosition() +
             counters.commitPosition() + counters.valueOf(archive.context().totalWriteBytesCounter()));
         failureDetector = new FailureDetector(configuration, (member) ->
