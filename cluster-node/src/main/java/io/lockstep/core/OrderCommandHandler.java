@@ -144,7 +144,9 @@ final class OrderCommandHandler
     /** Returns the account's order that already has this client order id, or null. */
     Order findKnown(final PlaceOrder command, final OrderDraft draft)
     {
-        final Order known = state.orders.find(ubs.accountAt(draft.accountIndex), command.clientOrderId);
+        final Account account = ubs.accountAt(draft.accountIndex);
+        draft.isGreatestId = account.isGreatestId(command.clientOrderId);
+        final Order known = draft.isGreatestId ? null : state.orders.find(account, command.clientOrderId);
         return null != known && command.isIdFreedByClose && known.isClosed() ? null : known;
     }
 
@@ -191,7 +193,9 @@ final class OrderCommandHandler
         {
             return RejectCode.STALE_REQUEST;
         }
-        if (!command.isIdFreedByClose && state.orders.hasTradedId(account, command.clientOrderId, command.mayReuseId))
+        assert draft.isGreatestId == account.isGreatestId(command.clientOrderId) : "the id was looked up first";
+        if (!command.isIdFreedByClose && state.orders.mayHaveTradedId(draft.isGreatestId) &&
+            state.orders.hasTradedId(account, command.clientOrderId, command.mayReuseId))
         {
             return RejectCode.DUPLICATE_CLIENT_ORDER_ID;
         }

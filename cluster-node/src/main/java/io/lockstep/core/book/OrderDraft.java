@@ -55,4 +55,6 @@ public final class OrderDraft
     public int payHandle;
     /** Handle of the balance that receives the order's proceeds. */
     public int receiveHandle;
+    /** Whether the client order id is greater than all earlier ids of the account, and so needs no lookup. */
+    public boolean isGreatestId;
 }

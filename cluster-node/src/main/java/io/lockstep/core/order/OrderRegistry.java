@@ -146,13 +146,19 @@ public final class OrderRegistry
      */
     public boolean hasTradedId(final Account account, final RequestId clientOrderId, final boolean mayReuseId)
     {
+        return tradedIds.contains(hash.wide(account.accountId(), clientOrderId), mayReuseId);
+    }
+
+    /**
+     * Whether {@link #hasTradedId} is worth a call.
+     *
+     * @param isGreatestId the result of {@link Account#isGreatestId}.
+     */
+    public boolean mayHaveTradedId(final boolean isGreatestId)
+    {
         // The greatest-id shortcut is unsafe while keys from a snapshot remain. A restore derives an account's greatest
         // id from its retained orders only, so an evicted id may be greater.
-        if (0 == tradedIds.size() || (!tradedIds.hasRestoredKeys() && account.isGreatestId(clientOrderId)))
-        {
-            return false;
-        }
-        return tradedIds.contains(hash.wide(account.accountId(), clientOrderId), mayReuseId);
+        return isGreatestId ? tradedIds.hasRestoredKeys() : tradedIds.size() > 0;
     }
 
     private void onEvicted(final Order order)
