@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * Blocks the thread that runs a media driver in select, and switches its group between sleeping and polling. The
  * driver's own thread lends the driver instead, if an agent wants it.
  */
-final class DriverIdleStrategy implements IdleStrategy
+final class DriverIdleStrategy implements IdleStrategy, DriverBorrower.Scheduler
 {
     /** Polling continues this long after its last trigger, which covers the gaps between the steps of a handshake. */
     private static final long POLLING_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -61,7 +61,8 @@ final class DriverIdleStrategy implements IdleStrategy
         }
     }
 
-    void afterCycle(final int workCount)
+    @Override
+    public void afterCycle(final int workCount)
     {
         final boolean hasControlTraffic = monitor.takeControlTraffic();
         // While the group polls, the counter ids from the last scan may be stale.
@@ -94,7 +95,14 @@ final class DriverIdleStrategy implements IdleStrategy
         }
     }
 
-    void sleep(final long timeoutNs)
+    @Override
+    public boolean isCoalescing()
+    {
+        return group.coalescer().isActive();
+    }
+
+    @Override
+    public void sleep(final long timeoutNs)
     {
         final boolean mustRetry = timeoutNs > 0 && monitor.takeShortSend();
         final boolean isAfterBurst = timeoutNs > 0 && shortSleepsLeft > 0;

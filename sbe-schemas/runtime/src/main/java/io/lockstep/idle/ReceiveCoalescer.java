@@ -82,6 +82,11 @@ final class ReceiveCoalescer
         hasOverlap = false;
     }
 
+    boolean isActive()
+    {
+        return isPaused || isDraining;
+    }
+
     /** Returns the nanoseconds that the driver may sleep. */
     long untilResumeNs()
     {

@@ -106,8 +106,8 @@ public final class WakeupGroup
             .sharedThreadFactory((runner) ->
             {
                 idleStrategy.start(new DriverMonitor(context));
-                borrowedDriver = new DriverBorrower(
-                    driver, idleStrategy, ((AgentRunner)runner).agent(), context.countedErrorHandler());
+                borrowedDriver = new DriverBorrower(driver, idleStrategy, ((AgentRunner)runner).agent(),
+                    context.countedErrorHandler(), System::nanoTime);
                 return threads.newThread(open(context.aeronDirectory().getAbsoluteFile(), runner));
             });
     }
