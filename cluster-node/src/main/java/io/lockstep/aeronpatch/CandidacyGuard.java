@@ -64,7 +64,7 @@ public final class CandidacyGuard
                     next.onFragment(buffer, offset, length, frame);
                 }
             });
-            executor.runDuringElections(consensusModule, guard::withdrawNomination);
+            executor.runDuringElections(guard.context.electionStateCounter(), guard::withdrawNomination);
         }
         catch (final ReflectiveOperationException ex)
         {

@@ -1,10 +1,9 @@
 package io.lockstep.aeronpatch;
 
-import io.aeron.Counter;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -23,8 +22,8 @@ public final class ConsensusThreadExecutor
     private final AtomicReference<FutureTask<Void>> next = new AtomicReference<>();
     private volatile Runnable[] afterEachCycle = {};
     private volatile Runnable[] duringElections = {};
-    private volatile Counter electionState;
-    /** The election tasks that have seen the last election closed; null while one is open. */
+    private volatile AtomicCounter electionState;
+    /** The tasks that have already run since the election closed; null during an election. */
     private Runnable[] settled = duringElections;
 
     /** Wraps the consensus module's idle strategy so that it runs the pending task first. */
@@ -43,9 +42,9 @@ public final class ConsensusThreadExecutor
      * Runs a task after each duty cycle of an election, and once after the election has closed. Outside elections the
      * task would only cost cache misses on every wake-up.
      */
-    public synchronized void runDuringElections(final ConsensusModule consensusModule, final Runnable task)
+    public synchronized void runDuringElections(final AtomicCounter stateCounter, final Runnable task)
     {
-        electionState = consensusModule.context().electionStateCounter();
+        electionState = stateCounter;
         duringElections = ArrayUtil.add(duringElections, task);
     }
 

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Tells the {@link ChainQuorum} when a node reads entries that others have applied earlier: at its start, and from a
- * peer's disk. It runs after each duty cycle of the consensus module, so the quorum knows before the node can lead.
+ * peer's disk. It runs after each duty cycle of an election, so the quorum knows before the node can lead.
  */
 final class CatchUpTracker implements Runnable
 {

@@ -1,6 +1,7 @@
 package io.lockstep.node;
 
 import io.aeron.Aeron;
+import io.aeron.Counter;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
@@ -214,7 +215,7 @@ public final class ExchangeNode implements AutoCloseable
         hasChain = service instanceof DeferringService;
         integrity.start(consensusModule, contexts.consensusTasks(), eventDisk, clock);
         final ConsensusModule.Context context = consensusModule.context();
-        contexts.consensusTasks().runDuringElections(consensusModule, new CatchUpTracker(
+        contexts.consensusTasks().runDuringElections(context.electionStateCounter(), new CatchUpTracker(
             context.electionStateCounter()::get, context.commitPositionCounter()::get, divergenceMonitor.quorum()));
         contexts.consensusTasks().runAfterEachCycle(new IngressValve(consensusModule, this::isChainConfirmed));
         // Disable flow control for a benchmark's service, because only the exchange's service publishes its position.
@@ -389,8 +390,9 @@ public final class ExchangeNode implements AutoCloseable
     {
         final ConsensusInternals consensus = new ConsensusInternals(consensusModule, contexts.consensusTasks());
         statusPages.onConsensusStarted(consensus);
-        contexts.consensusTasks().runDuringElections(consensusModule, new FormerLeaderGuard(consensusModule));
-        contexts.consensusTasks().runDuringElections(consensusModule, new JoinTimeoutExtender(consensusModule));
+        final Counter electionState = consensusModule.context().electionStateCounter();
+        contexts.consensusTasks().runDuringElections(electionState, new FormerLeaderGuard(consensusModule));
+        contexts.consensusTasks().runDuringElections(electionState, new JoinTimeoutExtender(consensusModule));
         joinStallDetector = new JoinStallDetector(configuration.peers().leaderTimeout(), () -> status.logPosition() +
             counters.commitPosition() + counters.valueOf(archive.context().totalWriteBytesCounter()));
         failureDetector = new FailureDetector(configuration, (member) ->
