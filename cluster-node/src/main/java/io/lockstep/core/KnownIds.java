@@ -30,7 +30,13 @@ public final class KnownIds
     {
         final Account account = state.ubs.account(accountId);
         return null != account && (OrderLists.NONE != findList(account, clientId) ||
-            null != state.orders.find(account, clientId) || state.orders.hasTradedId(account, clientId, false));
+            null != state.orders.find(account, clientId) || hasTradedId(account, clientId));
+    }
+
+    private boolean hasTradedId(final Account account, final RequestId clientId)
+    {
+        return state.orders.mayHaveTradedId(account.isGreatestId(clientId)) &&
+            state.orders.hasTradedId(account, clientId, false);
     }
 
     /** Whether a command with this request time may repeat one that the account has forgotten. */

@@ -560,7 +560,7 @@ public final class Order extends OffHeapRecord
         return getLong(CUM_QUOTE_AMOUNT);
     }
 
-    /** Returns the amount that is still held for the order. */
+    /** Returns the amount that is still held for an open order. */
     public long heldAmount()
     {
         return getLong(HELD_AMOUNT);
@@ -577,7 +577,7 @@ public final class Order extends OffHeapRecord
         return getInt(PAY_HANDLE);
     }
 
-    /** Returns the handle of the balance that receives the order's proceeds. */
+    /** Returns the handle of the balance that receives an open order's proceeds. */
     public int receiveHandle()
     {
         return getInt(RECEIVE_HANDLE);

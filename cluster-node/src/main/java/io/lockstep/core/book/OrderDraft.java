@@ -55,6 +55,6 @@ public final class OrderDraft
     public int payHandle;
     /** Handle of the balance that receives the order's proceeds. */
     public int receiveHandle;
-    /** Whether the client order id is greater than all earlier ids of the account, and so needs no lookup. */
+    /** Whether the client order id is greater than all retained ids of the account. The lookup of the id sets it. */
     public boolean isGreatestId;
 }
