@@ -3,6 +3,8 @@ package io.lockstep.core.book;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.UBSCore;
 
+import java.util.function.LongSupplier;
+
 /**
  * Prefetches the parts of the books that upcoming commands will read.
  * <p>
@@ -43,6 +45,12 @@ public final class BookPrefetcher
     private final int[] joined = new int[MAX_COMMANDS];
     private int joiningCount;
     private final PricePage[] pages = new PricePage[2 * MAX_COMMANDS];
+    /**
+     * A call through this array is megamorphic, so C2 compiles each stage by itself. Inlined into one large caller, the
+     * stages can exhaust its inlining budget. Their loops then make calls, and overlap far fewer misses.
+     */
+    private final LongSupplier[] stages = {
+        this::findOrdersAndPages, () -> readNeighbours() + readOwnersLists(), () -> readPages() + readJoinedLevels()};
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
@@ -93,16 +101,27 @@ public final class BookPrefetcher
     /** Prefetches for all announced commands. Each loop reads addresses that an earlier loop found. */
     public void read()
     {
+        if (count + joiningCount > 0)
+        {
+            for (final LongSupplier stage : stages)
+            {
+                sum += stage.getAsLong();
+            }
+        }
+        count = 0;
+        endingCount = 0;
+        joiningCount = 0;
+    }
+
+    private long findOrdersAndPages()
+    {
         for (int i = 0; i < count; i++)
         {
             orders[i] = openById.peek(orderIds[i]);
         }
-        sum += readOrders();
+        final long read = readOrders();
         findPages();
-        sum += readNeighbours() + readOwnersLists() + readPages() + readJoinedLevels();
-        count = 0;
-        endingCount = 0;
-        joiningCount = 0;
+        return read;
     }
 
     private long readOrders()
