@@ -75,6 +75,18 @@ class TradedIdLogTest
         assertThrows(InvariantViolation.class, log::preTouch, "it would forget the keys");
     }
 
+    /** A snapshot ends the batch, so a node that took none would otherwise diverge. */
+    @Test
+    void shouldExpireTheKeysOfAnUnfinishedBatch()
+    {
+        log.advanceTime(SECOND_NS);
+        log.add(Hashing64.finish(1));
+        log.advanceTime((RETENTION_S + 2) * SECOND_NS);
+
+        assertFalse(log.contains(Hashing64.finish(1), false));
+        assertEquals(0, log.size());
+    }
+
     @Test
     void shouldForgetNothingAtItsCapacity()
     {

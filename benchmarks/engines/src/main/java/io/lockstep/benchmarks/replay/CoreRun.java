@@ -65,6 +65,8 @@ final class CoreRun implements TimedRun
         close();
         notAppliedCount = 0;
         machine = null;
+        // The last run's off-heap memory is unmapped now, and not while the next run is timed.
+        System.gc();
         counter = new TradeCounter();
         folder = CoreMode.RECORDED == mode ? UncheckedIo.get(() -> Files.createTempDirectory("recording-")) : null;
         encoded = CoreMode.UNHEARD == mode ? null : new EventEncoderFixture(folder);
