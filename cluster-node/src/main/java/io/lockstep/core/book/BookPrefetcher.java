@@ -3,8 +3,6 @@ package io.lockstep.core.book;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.ubs.UBSCore;
 
-import java.util.function.LongSupplier;
-
 /**
  * Prefetches the parts of the books that upcoming commands will read.
  * <p>
@@ -49,10 +47,16 @@ public final class BookPrefetcher
      * A call through this array is megamorphic, so C2 compiles each stage by itself. Inlined into one large caller, the
      * stages can exhaust its inlining budget. Their loops then make calls, and overlap far fewer misses.
      */
-    private final LongSupplier[] stages = {
+    private final Stage[] stages = {
         this::findOrdersAndPages, () -> readNeighbours() + readOwnersLists(), () -> readPages() + readJoinedLevels()};
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
+
+    private interface Stage
+    {
+        /** Returns the sum of what it has read. */
+        long read();
+    }
 
     public BookPrefetcher(final Books books, final BookAllocator memory, final OrdersById openById, final UBSCore ubs)
     {
@@ -103,9 +107,9 @@ public final class BookPrefetcher
     {
         if (count + joiningCount > 0)
         {
-            for (final LongSupplier stage : stages)
+            for (final Stage stage : stages)
             {
-                sum += stage.getAsLong();
+                sum += stage.read();
             }
         }
         count = 0;
