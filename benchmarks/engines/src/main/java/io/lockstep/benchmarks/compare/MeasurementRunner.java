@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,11 @@ final class MeasurementRunner
     private static final String LARGE_HEAP = "4g";
     private static final String HEAP = "2g";
     private static final int PROFILED_RUNS = 20;
+    /**
+     * Two JVMs of one engine differ by up to a tenth for their whole life. Against a baseline, that is more than the
+     * tolerance, so new JVMs take over after this many rounds.
+     */
+    private static final int BASELINE_ROUNDS_PER_FORK = 5;
 
     private final EngineCommandFactory java;
     private final int feature;
@@ -72,7 +78,31 @@ final class MeasurementRunner
         throws IOException
     {
         progress.println(part + ": " + stream);
+        final List<Results.Row> rows = new ArrayList<>();
+        final List<Engine> startOrder = new ArrayList<>(List.of(engines));
+        final int forkRounds = startOrder.contains(Engine.BASELINE) ? BASELINE_ROUNDS_PER_FORK : roundCount;
+        for (int firstRound = 1; firstRound <= roundCount; firstRound += forkRounds)
+        {
+            rows.addAll(fork(part, stream, what, startOrder, firstRound, forkRounds));
+            Collections.reverse(startOrder);
+        }
+        Results.add(rows, feature, part, stream, "", 0, Map.of("load_average", String.format(
+            Locale.ROOT, "%.1f", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage())));
+        results.replace(rows);
+    }
+
+    /** Starts and warms up one JVM for each engine, and measures some rounds in them. */
+    private List<Results.Row> fork(
+        final String part,
+        final String stream,
+        final String what,
+        final List<Engine> engines,
+        final int firstRound,
+        final int maxRounds) throws IOException
+    {
         final Path file = streams.file(stream);
+        progress.println("  starting " + engines.stream().map(Engine::key).toList());
+        final int lastRound = Math.min(roundCount, firstRound + maxRounds - 1);
         final List<Results.Row> rows = new ArrayList<>();
         final List<WorkerProcess> processes = new ArrayList<>();
         try
@@ -82,14 +112,14 @@ final class MeasurementRunner
                 // Start them sequentially, because loading a stream keeps two processor cores busy.
                 processes.add(new WorkerProcess(engine.key(), java.worker(engine, heap(stream), file, List.of())));
             }
-            for (int round = 1 - warmUpCount; round <= roundCount; round++)
+            for (int round = firstRound - warmUpCount; round <= lastRound; round++)
             {
                 for (int turn = 0; turn < processes.size(); turn++)
                 {
                     // Reversed in every second round, so that no engine always follows the same one.
                     final WorkerProcess process = processes.get(0 != round % 2 ? turn : processes.size() - 1 - turn);
                     final Map<String, String> values = process.ask(what);
-                    if (round > 0)
+                    if (round >= firstRound)
                     {
                         Results.add(rows, feature, part, stream, process.name(), round, values);
                         progress.println("  " + round + " " + process.name() + " " + values);
@@ -101,9 +131,7 @@ final class MeasurementRunner
         {
             processes.forEach(WorkerProcess::close);
         }
-        Results.add(rows, feature, part, stream, "", 0, Map.of("load_average", String.format(
-            Locale.ROOT, "%.1f", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage())));
-        results.replace(rows);
+        return rows;
     }
 
     /** Counts the instructions of each engine over a stream. One round is enough, because other load changes none. */

@@ -62,6 +62,23 @@ class MeasurementRunnerTest
     }
 
     @Test
+    @Tag("system")
+    void shouldCompareWithABaselineInSeveralJvms() throws IOException
+    {
+        final EngineCommandFactory java = new EngineCommandFactory(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), JAVA, "", folder,
+            new Baseline(System.getProperty("java.class.path")));
+        final ByteArrayOutputStream progress = new ByteArrayOutputStream();
+        new MeasurementRunner(java, JAVA, new WorkloadRepository(java, folder, EXCERPT), results, 1, 6,
+            new PrintStream(progress, true, StandardCharsets.UTF_8))
+            .interleave("throughput", WorkloadRepository.GIVEN, RunTimer.RUN, Engine.CORE, Engine.BASELINE);
+
+        assertEquals(List.of("  starting [core, baseline]", "  starting [baseline, core]"),
+            progress.toString(StandardCharsets.UTF_8).lines().filter((line) -> line.contains("starting")).toList());
+        assertEquals(6, results.values(JAVA, "throughput", WorkloadRepository.GIVEN, "baseline", "wall_ns").size());
+    }
+
+    @Test
     void shouldSayThatAWorkerFailed() throws IOException
     {
         final MeasurementRunner measurements =
