@@ -112,90 +112,56 @@ public final class EventChain
      */
     private static long next(final long previousHash, final byte[] array, final long start, final int length)
     {
-        return 0 == length % Long.BYTES ? nextOfWords(previousHash, array, start, length) :
-            nextOfBytes(previousHash, array, start, length);
-    }
+        final int oddLength = length & Long.BYTES - 1;
+        final int wordsLength = length - oddLength;
+        final long end = start + wordsLength;
+        final long lastWord =
+            0 == oddLength ? previousHash : joint(word(array, end - Long.BYTES), previousHash, oddLength);
+        long hash = (length < STRIPE_LENGTH ? PRIME_5 : mixStripes(array, start, wordsLength, lastWord)) + length;
 
-    /** Fast path for lengths that are a multiple of 8, as nearly all are. A longer method would not be inlined. */
-    private static long nextOfWords(final long previousHash, final byte[] array, final long start, final int length)
-    {
-        final long lastWordAt = start + length - Long.BYTES;
-        long at = start;
-        long hash = PRIME_5;
-        if (length >= STRIPE_LENGTH)
+        // At most three words follow the stripes. The set-up of a compiled loop would cost more than they do.
+        final int tailLength = wordsLength & STRIPE_LENGTH - 1;
+        if (tailLength >= 24)
         {
-            long lane1 = PRIME_1 + PRIME_2;
-            long lane2 = PRIME_2;
-            long lane3 = 0;
-            long lane4 = -PRIME_1;
-            // A loop that counts an int has no safepoint poll.
-            for (int stripes = (length - Long.BYTES) / STRIPE_LENGTH; stripes > 0; stripes--, at += STRIPE_LENGTH)
-            {
-                lane1 = round(lane1, word(array, at));
-                lane2 = round(lane2, word(array, at + 8));
-                lane3 = round(lane3, word(array, at + 16));
-                lane4 = round(lane4, word(array, at + 24));
-            }
-            if (at + 24 == lastWordAt)
-            {
-                lane1 = round(lane1, word(array, at));
-                lane2 = round(lane2, word(array, at + 8));
-                lane3 = round(lane3, word(array, at + 16));
-                lane4 = round(lane4, previousHash);
-                at += STRIPE_LENGTH;
-            }
-            hash = merge(lane1, lane2, lane3, lane4);
+            hash = mix(hash, word(array, end - 24));
         }
-        hash += length;
-        for (; at < lastWordAt; at += Long.BYTES)
+        if (tailLength >= 16)
         {
-            hash = mix(hash, word(array, at));
+            hash = mix(hash, word(array, end - 16));
         }
-        return finish(at == lastWordAt ? mix(hash, previousHash) : hash);
-    }
-
-    private static long nextOfBytes(final long previousHash, final byte[] array, final long start, final int length)
-    {
-        final long lastWordAt = start + (length & -Long.BYTES) - Long.BYTES;
-        final int oddLength = length % Long.BYTES;
-        final long lastWord = 0 == oddLength ? previousHash : joint(word(array, lastWordAt), previousHash, oddLength);
-
-        long at = start;
-        long hash = PRIME_5;
-        if (length >= STRIPE_LENGTH)
-        {
-            long lane1 = PRIME_1 + PRIME_2;
-            long lane2 = PRIME_2;
-            long lane3 = 0;
-            long lane4 = -PRIME_1;
-            for (; at <= lastWordAt - STRIPE_LENGTH; at += STRIPE_LENGTH)
-            {
-                lane1 = round(lane1, word(array, at));
-                lane2 = round(lane2, word(array, at + 8));
-                lane3 = round(lane3, word(array, at + 16));
-                lane4 = round(lane4, word(array, at + 24));
-            }
-            if (at + 24 == lastWordAt)
-            {
-                lane1 = round(lane1, word(array, at));
-                lane2 = round(lane2, word(array, at + 8));
-                lane3 = round(lane3, word(array, at + 16));
-                lane4 = round(lane4, lastWord);
-                at += STRIPE_LENGTH;
-            }
-            hash = merge(lane1, lane2, lane3, lane4);
-        }
-
-        hash += length;
-        for (; at < lastWordAt; at += Long.BYTES)
-        {
-            hash = mix(hash, word(array, at));
-        }
-        if (at == lastWordAt)
+        if (tailLength >= 8)
         {
             hash = mix(hash, lastWord);
         }
         return finish(0 == oddLength ? hash : mixOdd(hash, previousHash, oddLength));
+    }
+
+    /** Hashes the whole stripes of an event. Its last whole word holds the previous hash, so it is given, not read. */
+    private static long mixStripes(final byte[] array, final long start, final int wordsLength, final long lastWord)
+    {
+        long lane1 = PRIME_1 + PRIME_2;
+        long lane2 = PRIME_2;
+        long lane3 = 0;
+        long lane4 = -PRIME_1;
+        // A loop that counts an int has no safepoint poll.
+        final int readLength = wordsLength - Long.BYTES & -STRIPE_LENGTH;
+        for (int offset = 0; offset < readLength; offset += STRIPE_LENGTH)
+        {
+            final long at = start + offset;
+            lane1 = round(lane1, word(array, at));
+            lane2 = round(lane2, word(array, at + 8));
+            lane3 = round(lane3, word(array, at + 16));
+            lane4 = round(lane4, word(array, at + 24));
+        }
+        if (0 == (wordsLength & STRIPE_LENGTH - 1))
+        {
+            final long at = start + readLength;
+            lane1 = round(lane1, word(array, at));
+            lane2 = round(lane2, word(array, at + 8));
+            lane3 = round(lane3, word(array, at + 16));
+            lane4 = round(lane4, lastWord);
+        }
+        return merge(lane1, lane2, lane3, lane4);
     }
 
     private static long word(final byte[] array, final long address)
