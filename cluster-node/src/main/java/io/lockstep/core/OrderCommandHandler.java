@@ -410,7 +410,7 @@ final class OrderCommandHandler
             if (null != replacement.options && replaced.orderId() == replacement.options.get(OrderField.CHAIN_ORDER_ID))
             {
                 final int placeInList = replaced.placeInList();
-                replaced.onClosed(replaced.status(), CloseReason.REPLACED, ChainRole.FIRST, replaced.closedIdHash());
+                replaced.onClosed(replaced.status(), CloseReason.REPLACED, ChainRole.FIRST, replaced.closedIdKey());
                 replaced.placeInList(placeInList);
             }
         }

@@ -49,7 +49,7 @@ public final class Order extends OffHeapRecord
     private static final int ORDER_ID = 16;
     private static final int PRICE_TICKS = 24;
     private static final int LEAVES_LOTS = 32;
-    /** A closed order reuses this field for the hash of its account and client order id. */
+    /** A closed order reuses this field for the key of its client order id. */
     private static final int HELD_AMOUNT = 40;
     private static final int REQUEST_TIME_NS = 48;
     /** A closed order reuses this field for its status, close reason, chain role and place in a list. */
@@ -685,16 +685,16 @@ public final class Order extends OffHeapRecord
     }
 
     /** Records the final status: FILLED, CANCELED or EXPIRED. It overwrites the handles and the held amount. */
-    public void onClosed(final OrderStatus status, final CloseReason reason, final ChainRole role, final long idHash)
+    public void onClosed(final OrderStatus status, final CloseReason reason, final ChainRole role, final long idKey)
     {
         set(OrderCodes.CLOSED, true);
         putInt(PAY_HANDLE, status.code() | reason.code() << 8 | role.code() << 16);
         putInt(RECEIVE_HANDLE, instrument().stepsIndex());
-        putLong(HELD_AMOUNT, idHash);
+        putLong(HELD_AMOUNT, idKey);
     }
 
-    /** Returns the hash of a closed order's account and client order id. */
-    public long closedIdHash()
+    /** Returns the key by which a closed order's client order id is remembered after its eviction. */
+    public long closedIdKey()
     {
         return getLong(HELD_AMOUNT);
     }

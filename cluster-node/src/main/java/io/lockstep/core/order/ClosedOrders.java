@@ -74,7 +74,7 @@ public final class ClosedOrders
         {
             leaveWindow();
         }
-        ring.put(next, order).onClosed(status, reason, role, idHash);
+        ring.put(next, order).onClosed(status, reason, role, TradedIdLog.key(idHash, reason.isCancelByOwner()));
         next = next + 1 & MASK;
         size++;
         unlistedIdHashes[unlistedCount] = ClientIdHash.narrow(idHash);

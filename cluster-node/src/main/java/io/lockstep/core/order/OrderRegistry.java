@@ -165,7 +165,7 @@ public final class OrderRegistry
     {
         if (keepsTradedIds && order.cumLots() > 0)
         {
-            tradedIds.add(TradedIdLog.key(order.closedIdHash(), order.closeReason().isCancelByOwner()));
+            tradedIds.add(order.closedIdKey());
         }
     }
 

@@ -329,7 +329,7 @@ public final class TradedIdLog
     /** Two of 32 bits. They depend neither on the key's flag nor on its bucket. */
     private static int filterBits(final long key)
     {
-        return 1 << (int)(key >>> 1 & 31) | 1 << (int)(key >>> 6 & 31);
+        return 1 << (int)(key >>> 1) | 1 << (int)(key >>> 6);
     }
 
     private static long unlistedBit(final long key)
