@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.cluster;
 
 import io.lockstep.node.ExchangeNode;
+import io.lockstep.settings.NodeJitOptions;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,6 +65,7 @@ final class BenchCluster implements AutoCloseable
         }
         final Path config = folder.configure(nodeId, settings.nodeSettings(kind));
         final List<String> options = new ArrayList<>(List.of("-Xms512m", "-Xmx1g"));
+        options.addAll(Kind.BASELINE == kind ? settings.baseline().nodeJitOptions() : NodeJitOptions.OPTIONS);
         options.addAll(Kind.BASELINE == kind ? List.of() : settings.jvmOptions());
         final List<String> command = Kind.BASELINE == kind ?
             ChildJvm.command(options, settings.baseline().classpath(), ExchangeNode.class, config.toString()) :

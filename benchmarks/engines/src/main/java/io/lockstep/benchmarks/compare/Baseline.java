@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.compare;
 
+import io.lockstep.settings.NodeJitOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -7,8 +8,11 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -63,6 +67,29 @@ public record Baseline(String classpath)
     {
         return String.join(File.pathSeparator, location(benchmark), location(Baseline.class), classpath,
             System.getProperty("java.class.path"));
+    }
+
+    /** Returns the {@link NodeJitOptions} that the baseline ships. Releases up to 0.7.0 have none. */
+    public List<String> nodeJitOptions() throws IOException
+    {
+        final List<URL> urls = new ArrayList<>();
+        for (final String entry : classpath.split(File.pathSeparator))
+        {
+            urls.add(Path.of(entry).toUri().toURL());
+        }
+        try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), null))
+        {
+            final Object options = loader.loadClass(NodeJitOptions.class.getName()).getField("OPTIONS").get(null);
+            return ((List<?>)options).stream().map(String::valueOf).toList();
+        }
+        catch (final ClassNotFoundException ex)
+        {
+            return List.of();
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw new IOException("cannot read the baseline's JIT options", ex);
+        }
     }
 
     /**

@@ -1,12 +1,17 @@
 package io.lockstep.benchmarks.compare;
 
 import io.lockstep.benchmarks.replay.CoreWorker;
+import io.lockstep.settings.NodeJitOptions;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds the JVM command lines of both engines, with the same Java, collector, heap and disk. Immutable. */
+/**
+ * Builds the JVM command lines of both engines, with the same Java, collector, heap and disk. Lockstep's core also gets
+ * the JIT options of its node. Immutable.
+ */
 final class EngineCommandFactory
 {
     private static final int UNSAFE_WARNS_FROM_FEATURE = 24;
@@ -46,11 +51,13 @@ final class EngineCommandFactory
 
     List<String> ours(final String heap, final List<String> more, final String mainClass, final List<String> arguments)
     {
-        return lockstep(System.getProperty("java.class.path"), heap, more, mainClass, arguments);
+        return lockstep(
+            System.getProperty("java.class.path"), NodeJitOptions.OPTIONS, heap, more, mainClass, arguments);
     }
 
     private List<String> lockstep(
         final String classpath,
+        final List<String> jitOptions,
         final String heap,
         final List<String> more,
         final String mainClass,
@@ -59,6 +66,7 @@ final class EngineCommandFactory
         final List<String> command = base(heap);
         command.addAll(List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens=java.base/java.util.zip=ALL-UNNAMED", "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
+        command.addAll(jitOptions);
         command.addAll(more);
         command.addAll(List.of("-cp", classpath, mainClass));
         command.addAll(arguments);
@@ -75,11 +83,13 @@ final class EngineCommandFactory
     }
 
     List<String> worker(final Engine engine, final String heap, final Path stream, final List<String> more)
+        throws IOException
     {
         final List<String> arguments = List.of(engine.mode, stream.toString());
         if (Engine.BASELINE == engine)
         {
-            return lockstep(baseline.classpath(), heap, more, CoreWorker.class.getName(), arguments);
+            return lockstep(
+                baseline.classpath(), baseline.nodeJitOptions(), heap, more, CoreWorker.class.getName(), arguments);
         }
         if (engine.isOurs)
         {

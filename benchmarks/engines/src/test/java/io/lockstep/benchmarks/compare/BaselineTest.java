@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.compare;
 
 import io.lockstep.benchmarks.replay.CoreStarter;
+import io.lockstep.settings.NodeJitOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,13 @@ class BaselineTest
             assertTrue(Path.of(market.toURI()).startsWith(folder), market.toString());
             assertEquals(8, loader.loadClass(CoreStarter.class.getName()).getMethod("newestLevel").invoke(null));
         }
+    }
+
+    @Test
+    void shouldGiveABaselineOnlyTheJitOptionsThatItShips() throws Exception
+    {
+        assertEquals(List.of(), new Baseline(CODECS_OF_0_7).nodeJitOptions());
+        assertEquals(NodeJitOptions.OPTIONS, new Baseline(System.getProperty("java.class.path")).nodeJitOptions());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.lockstep.tools.roles;
 
+import io.lockstep.settings.NodeJitOptions;
+
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -48,7 +50,8 @@ public record JvmDescription(String heapVariable, String maxHeap, List<String> o
         return switch (role)
         {
             // The 4 GB maximum is enough for a node at all its limits. That memory is only reserved until it is used.
-            case NODE -> new JvmDescription("LOCKSTEP_NODE_HEAP", "4g", List.of("-Xms256m"));
+            case NODE -> new JvmDescription("LOCKSTEP_NODE_HEAP", "4g",
+                Stream.concat(Stream.of("-Xms256m"), NodeJitOptions.OPTIONS.stream()).toList());
             case GATEWAY -> new JvmDescription("LOCKSTEP_GATEWAY_HEAP", "1g", List.of());
             // With a small young generation, in-flight batches are promoted and cause full collections.
             case BRIDGE -> new JvmDescription(null, "512m", List.of("-Xms384m", "-Xmn192m"));

@@ -177,7 +177,7 @@ class ShippedSettingsTest
             final JvmDescription jvm = JvmDescription.of(role);
             lines.append("  %s) heap=\"%s\" options=(%s) ;;\n".formatted(role.word(),
                 null == jvm.heapVariable() ? jvm.maxHeap() : "${" + jvm.heapVariable() + ":-" + jvm.maxHeap() + "}",
-                String.join(" ", jvm.options())));
+                String.join(" ", jvm.options()).replace(" -XX:", "\n    -XX:")));
         }
         lines.append("esac\ngateway_min_mib=%d gateway_large_mib=%d gateway_small=(%s)\ngateway_large=(%s)\n".formatted(
             JvmDescription.GATEWAY_MIN_HEAP_MIB, JvmDescription.GATEWAY_LARGE_HEAP_MIB,

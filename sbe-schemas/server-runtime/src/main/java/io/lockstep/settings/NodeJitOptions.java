@@ -1,0 +1,32 @@
+package io.lockstep.settings;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The JVM options that divide the core into C2's compilation units.
+ * <p>
+ * Left alone, C2 inlines each of these methods unless it happens to have compiled that method first. The caller then
+ * exceeds the inlining limit, and everything after that point becomes a call, even a getter.
+ */
+public final class NodeJitOptions
+{
+    /** The methods that are never inlined, as {@code class::method}. */
+    public static final List<String> METHODS = List.of(
+        "io.lockstep.core.MatchingEngine::execute",
+        "io.lockstep.core.MatchingEngine::rest",
+        "io.lockstep.core.MatchingEngine::end",
+        "io.lockstep.core.MatchingEngine::remember",
+        "io.lockstep.core.order.ClosedOrders::prefetch",
+        "io.lockstep.core.order.ClosedOrders::listLatest",
+        "io.lockstep.core.order.TradedIdLog::listLatest");
+
+    /** A benchmark reads this field of another checkout by its name. */
+    public static final List<String> OPTIONS =
+        Stream.concat(Stream.of("quiet"), METHODS.stream().map((method) -> "dontinline," + method))
+        .map((command) -> "-XX:CompileCommand=" + command).toList();
+
+    private NodeJitOptions()
+    {
+    }
+}
