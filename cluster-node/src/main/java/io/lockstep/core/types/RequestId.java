@@ -142,12 +142,14 @@ public final class RequestId
     private static boolean areValid(final long word, final long next)
     {
         final long used = atLeast(word, 1);
-        final long usedBytes = (used >>> 7) * 0xFF;
         // The range '-' to ':' is exactly "-./", the digits and ':'. Setting bit 5 makes a letter lower case.
         final long allowed = within(word, '-', ':') | within(word | ' ' * EVERY_BYTE, 'a', 'z') |
             ~atLeast(word ^ '_' * EVERY_BYTE, 1);
-        return (word & TOP_BITS) == 0 && (used & ~allowed) == 0 && (usedBytes & (usedBytes + 1)) == 0 &&
-            (-1 == usedBytes || 0 == next);
+        final long usedAfterZero = used >>> Byte.SIZE & ~used;
+        // A byte above 127 spoils the other results, but its own top bit already fails the word.
+        final long failed = word | used & ~allowed | usedAfterZero;
+        final boolean isLastByteUsed = used < 0;
+        return 0 == (failed & TOP_BITS) && (isLastByteUsed || 0 == next);
     }
 
     private static long within(final long word, final int lowest, final int highest)
@@ -155,10 +157,10 @@ public final class RequestId
         return atLeast(word, lowest) & ~atLeast(word, highest + 1);
     }
 
-    /** Sets the top bit of every byte that is at least the limit. No byte may be above 127. */
+    /** Sets the top bit of every byte that is at least the limit. The other bits mean nothing. */
     private static long atLeast(final long word, final int limit)
     {
-        return (word + (128 - limit) * EVERY_BYTE) & TOP_BITS;
+        return word + (128 - limit) * EVERY_BYTE;
     }
 
     /** Sets the id from 0 to 36 ASCII characters. Not for the hot path. */

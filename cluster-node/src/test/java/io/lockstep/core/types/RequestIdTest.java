@@ -4,6 +4,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.regex.Pattern;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -25,6 +27,21 @@ class RequestIdTest
     void shouldRefuseAnythingElse(final String text)
     {
         assertFalse(new RequestId().set(text).isValid());
+    }
+
+    @Test
+    void shouldJudgeEveryPairOfAdjacentBytesLikeARegularExpression()
+    {
+        final Pattern valid = Pattern.compile("[A-Za-z0-9_.:/-]+\\x00*");
+        final RequestId id = new RequestId();
+        for (final int place : new int[]{0, 3, 6, 7, 15, 23, 31, 34})
+        {
+            for (int pair = 0; pair <= 0xFFFF; pair++)
+            {
+                final String text = "a".repeat(place) + (char)(pair & 0xFF) + (char)(pair >>> 8);
+                assertEquals(valid.matcher(text).matches(), id.set(text).isValid(), text);
+            }
+        }
     }
 
     @Test
