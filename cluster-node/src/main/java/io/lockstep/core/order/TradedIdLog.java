@@ -40,7 +40,7 @@ public final class TradedIdLog
     private static final int MAX_PAGES =
         ceilingPowerOfTwo((ExchangeLimits.MAX_TRADED_IDS + 2 * ExchangeLimits.MAX_OPEN_ORDERS) / PAGE_KEYS + 3);
     private static final int PRE_TOUCHED_LENGTH = 32 << 20;
-    private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 16);
+    private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 8);
     /** Keys are listed in the queue and the index in batches of this size, so that their cache misses overlap. */
     private static final int BATCH = 32;
 
@@ -326,15 +326,15 @@ public final class TradedIdLog
         return (int)(key >>> Integer.SIZE) & BUCKETS - 1;
     }
 
-    /** Two of 32 bits. They depend neither on the key's flag nor on its bucket. */
+    /** Three of 32 bits. They depend neither on the key's flag nor on its bucket. */
     private static int filterBits(final long key)
     {
-        return 1 << (int)(key >>> 1) | 1 << (int)(key >>> 6);
+        return 1 << (int)(key >>> 1) | 1 << (int)(key >>> 6) | 1 << (int)(key >>> 11);
     }
 
     private static long unlistedBit(final long key)
     {
-        return 1L << (key >>> 11);
+        return 1L << (key >>> 16);
     }
 
     private static boolean mayHave(final int filter, final long key)
