@@ -26,6 +26,7 @@ public final class CommandPrefetcher
 
     /** The records and balances of fewer accounts stay in the second-level cache. */
     private static final int LEAST_ACCOUNTS = 1_024;
+    private static final int LEAST_ID_SEARCHES = MAX_COMMANDS / 4;
 
     private final ExchangeState state;
     private final UBSCore ubs;
@@ -33,6 +34,7 @@ public final class CommandPrefetcher
     private final AccountPrefetcher accounts;
     private final BookPrefetcher books;
     private final Order order;
+    private long lastIdSearchCount;
 
     CommandPrefetcher(final ExchangeState state)
     {
@@ -59,7 +61,18 @@ public final class CommandPrefetcher
         return registry.openCount() >= BookPrefetcher.LEAST_ORDERS;
     }
 
-    /** Whether {@link #onAccount} saves more than it costs. */
+    /**
+     * Whether many client order ids were searched for since the last call. Each search has cache misses in large
+     * indexes, so {@link #onAccount} then pays even with few accounts.
+     */
+    public boolean takeManyIdSearches()
+    {
+        final long count = registry.idSearchCount() - lastIdSearchCount;
+        lastIdSearchCount += count;
+        return count >= LEAST_ID_SEARCHES;
+    }
+
+    /** Whether {@link #onAccount} saves more than it costs, whatever the client order ids are. */
     public boolean hasManyAccounts()
     {
         return ubs.accountCount() >= LEAST_ACCOUNTS;

@@ -19,6 +19,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,7 +83,7 @@ class BatchIngressTest
         assertTrue(replyCount > steps.size() && fixture.events.eventSeq() > steps.size() / 2, "seed " + seed);
     }
 
-    /** The prefetcher reads commands before anything has checked them, and only beside many accounts or orders. */
+    /** The prefetcher reads commands before anything has checked them. Many accounts or orders turn it on. */
     @ParameterizedTest
     @ValueSource(ints = {0, BookPrefetcher.LEAST_ORDERS})
     void shouldPrefetchForDamagedOrdersWithoutAnEffect(final int restingCount)
@@ -112,6 +113,18 @@ class BatchIngressTest
             fixture.ingress.onMessage(fixture.session, logPosition, nowNs, batch.buffer(), 0, batch.length());
         }
         assertEquals(single.events.chainHash(), fixture.events.chainHash(), "seed " + seed);
+    }
+
+    /** An id of more than 16 characters is always searched for. */
+    @ParameterizedTest
+    @CsvSource({"rising-, 32, false", "an-id-that-is-searched-for-, 7, false", "an-id-that-is-searched-for-, 8, true"})
+    void shouldWantAPrefetchAfterManySearchesForIds(final String prefix, final int count, final boolean isWanted)
+    {
+        fixture.setUp();
+        IntStream.range(0, count).forEach((i) -> fixture.send(fixture.limit(1001, Side.SELL, 50, 9, prefix + i)));
+
+        assertEquals(isWanted, fixture.core.prefetcher().takeManyIdSearches());
+        assertFalse(fixture.core.prefetcher().takeManyIdSearches());
     }
 
     @Test

@@ -34,6 +34,7 @@ public final class OrderRegistry
     private final TradedIdLog tradedIds = new TradedIdLog();
     private final Order found;
     private int openCount;
+    private long idSearchCount;
     private boolean keepsTradedIds;
 
     public OrderRegistry(final UBSCore ubs, final ReferenceData referenceData, final BookAllocator memory)
@@ -107,6 +108,12 @@ public final class OrderRegistry
         closed.prefetchIds(idHashes, count);
     }
 
+    /** For prefetching: counts the searches for client order ids. It is no replicated state. */
+    public long idSearchCount()
+    {
+        return idSearchCount;
+    }
+
     /** For prefetching: returns the likely open order for an {@link #idHash}, or 0, without reading a record. */
     public int peekOpen(final int idHash)
     {
@@ -123,6 +130,7 @@ public final class OrderRegistry
         {
             return null;
         }
+        idSearchCount++;
         final int idHash = hash.of(account.accountId(), clientOrderId);
         final int open = index.find(account, clientOrderId, idHash);
         return Order.NONE != open ? found.at(open) : closed.find(account.accountIndex(), clientOrderId, idHash);

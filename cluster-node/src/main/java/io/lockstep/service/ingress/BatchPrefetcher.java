@@ -46,7 +46,7 @@ final class BatchPrefetcher
     {
         final DirectBuffer buffer = batch.buffer();
         final boolean hasLargeBooks = records.isWorthwhile();
-        final boolean hasManyAccounts = records.hasManyAccounts();
+        final boolean prefetchesAccounts = records.takeManyIdSearches() || records.hasManyAccounts();
         for (int i = first, end = Math.min(batch.count(), first + MAX_COMMANDS); i < end; i++)
         {
             if (!decode(buffer, batch.offset(i), batch.length(i), i - first))
@@ -57,7 +57,7 @@ final class BatchPrefetcher
             {
                 books.announce(decoder);
             }
-            else if (hasManyAccounts && CommandKind.NEW_ORDER == decoder.kind())
+            else if (prefetchesAccounts && CommandKind.NEW_ORDER == decoder.kind())
             {
                 decoder.idAt(NewOrderDecoder.clientOrderIdEncodingOffset(), clientOrderId);
                 records.onAccount(
