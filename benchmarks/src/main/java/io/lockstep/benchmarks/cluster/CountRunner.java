@@ -5,6 +5,7 @@ import io.lockstep.benchmarks.compare.Baseline;
 import io.lockstep.benchmarks.compare.ProcessRunner;
 import io.lockstep.benchmarks.compare.RoundValues;
 import io.lockstep.benchmarks.count.InstructionCounter;
+import io.lockstep.settings.NodeJitOptions;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -127,6 +128,7 @@ final class CountRunner
         System.err.println("counting " + counted + (isBaseline ? ", baseline" : ""));
         final List<String> all = new ArrayList<>(InstructionCounter.JVM_OPTIONS);
         all.addAll(WORKER_OPTIONS);
+        all.addAll(isBaseline ? baseline.nodeJitOptions() : NodeJitOptions.OPTIONS);
         all.addAll(isBaseline ? List.of() : jvmOptions);
         return ProcessRunner.run(ChildJvm.command(
             all, isBaseline ? baseline.classpathUnder(CountWorker.class) : ChildJvm.OWN_CLASSPATH, CountWorker.class,
