@@ -83,7 +83,7 @@ class BatchIngressTest
         assertTrue(replyCount > steps.size() && fixture.events.eventSeq() > steps.size() / 2, "seed " + seed);
     }
 
-    /** The prefetcher reads commands before anything has checked them. Many accounts or orders turn it on. */
+    /** The prefetcher reads commands before anything has checked them. Here the many accounts turn it on. */
     @ParameterizedTest
     @ValueSource(ints = {0, BookPrefetcher.LEAST_ORDERS})
     void shouldPrefetchForDamagedOrdersWithoutAnEffect(final int restingCount)
@@ -125,6 +125,20 @@ class BatchIngressTest
 
         assertEquals(isWanted, fixture.core.prefetcher().takeManyIdSearches());
         assertFalse(fixture.core.prefetcher().takeManyIdSearches());
+    }
+
+    @Test
+    void shouldAskForTheSearchesBeforeABatch()
+    {
+        fixture.setUp();
+        IntStream.range(0, 8).forEach((i) -> fixture.send(fixture.limit(1001, Side.SELL, 50, 9, "x".repeat(20) + i)));
+        batch.begin(Packing.NONE, BatchFormat.MAX_LENGTH);
+        add(fixture.createAccount(1));
+        add(fixture.createAccount(2));
+        fixture.ingress.onMessage(fixture.session, fixture.logPosition,
+            ServiceFixture.NOW_NS + fixture.logPosition, batch.buffer(), 0, batch.length());
+
+        assertFalse(fixture.core.prefetcher().takeManyIdSearches(), "the batch has taken them");
     }
 
     @Test
