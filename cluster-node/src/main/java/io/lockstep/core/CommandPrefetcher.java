@@ -62,8 +62,8 @@ public final class CommandPrefetcher
     }
 
     /**
-     * Whether many client order ids were searched for since the last call. Each search has cache misses in large
-     * indexes, so {@link #onAccount} then pays even with few accounts.
+     * Returns whether many client order ids were searched for, and resets their count. Each search has cache misses in
+     * large indexes, so {@link #onAccount} then pays even with few accounts.
      */
     public boolean takeManyIdSearches()
     {

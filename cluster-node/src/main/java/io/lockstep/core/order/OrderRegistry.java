@@ -108,7 +108,7 @@ public final class OrderRegistry
         closed.prefetchIds(idHashes, count);
     }
 
-    /** For prefetching: counts the searches for client order ids. It is no replicated state. */
+    /** For prefetching: counts the searches for client order ids. It is not replicated state. */
     public long idSearchCount()
     {
         return idSearchCount;

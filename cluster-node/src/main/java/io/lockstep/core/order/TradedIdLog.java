@@ -87,8 +87,8 @@ public final class TradedIdLog
     }
 
     /**
-     * Commits the memory of the index and of the first pages. Up to 15,000 traded orders a second, no command then
-     * takes a page fault here. The log must be empty.
+     * Commits the memory of the index and of the first pages. This avoids page faults at up to 15,000 traded orders a
+     * second. The log must be empty.
      */
     public void preTouch()
     {

@@ -65,7 +65,7 @@ final class CoreRun implements TimedRun
         close();
         notAppliedCount = 0;
         machine = null;
-        // The last run's off-heap memory is unmapped now, and not while the next run is timed.
+        // The Cleaner then unmaps the last run's off-heap memory during the set-up, and not during the timed part.
         System.gc();
         counter = new TradeCounter();
         folder = CoreMode.RECORDED == mode ? UncheckedIo.get(() -> Files.createTempDirectory("recording-")) : null;
