@@ -136,7 +136,7 @@ public final class EventChain
         return finish(0 == oddLength ? hash : mixOdd(hash, previousHash, oddLength));
     }
 
-    /** Hashes the whole stripes of an event. Its last whole word holds the previous hash, so it is given, not read. */
+    /** Hashes the whole stripes of an event. {@code lastWord} replaces the word in which the hash field begins. */
     private static long mixStripes(final byte[] array, final long start, final int wordsLength, final long lastWord)
     {
         long lane1 = PRIME_1 + PRIME_2;

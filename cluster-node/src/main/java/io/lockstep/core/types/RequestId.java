@@ -146,7 +146,7 @@ public final class RequestId
         final long allowed = within(word, '-', ':') | within(word | ' ' * EVERY_BYTE, 'a', 'z') |
             ~atLeast(word ^ '_' * EVERY_BYTE, 1);
         final long usedAfterZero = used >>> Byte.SIZE & ~used;
-        // A byte above 127 spoils the other results, but its own top bit already fails the word.
+        // A byte above 127 can carry into the next byte. That is harmless, because its top bit rejects the word.
         final long failed = word | used & ~allowed | usedAfterZero;
         final boolean isLastByteUsed = used < 0;
         return 0 == (failed & TOP_BITS) && (isLastByteUsed || 0 == next);
@@ -157,7 +157,7 @@ public final class RequestId
         return atLeast(word, lowest) & ~atLeast(word, highest + 1);
     }
 
-    /** Sets the top bit of every byte that is at least the limit. The other bits mean nothing. */
+    /** Sets the top bit of every byte that is at least the limit. The other bits are undefined. */
     private static long atLeast(final long word, final int limit)
     {
         return word + (128 - limit) * EVERY_BYTE;
