@@ -40,7 +40,11 @@ public final class TradedIdLog
     private static final int MAX_PAGES =
         ceilingPowerOfTwo((ExchangeLimits.MAX_TRADED_IDS + 2 * ExchangeLimits.MAX_OPEN_ORDERS) / PAGE_KEYS + 3);
     private static final int PRE_TOUCHED_LENGTH = 32 << 20;
-    private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 8);
+    /**
+     * Two keys for each bucket at the capacity. The filters also hold expired keys, so with four a lookup would read
+     * five times as many entries.
+     */
+    private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 2);
     /** Keys are listed in the queue and the index in batches of this size, so that their cache misses overlap. */
     private static final int BATCH = 32;
 
@@ -68,6 +72,7 @@ public final class TradedIdLog
     private int restoredCount;
     private long second;
     private long secondStartNs;
+    private long chainStepCount;
 
     /** Receives the keys of one second of cluster time, or a part of them. */
     public interface KeyConsumer
@@ -275,6 +280,7 @@ public final class TradedIdLog
         int position = bucket.latest();
         while (Integer.compareUnsigned(position - head, later - head) < 0)
         {
+            chainStepCount++;
             final long key = entryAt(position).key();
             if (blocks(key, idHash, mayReuseId))
             {
@@ -286,6 +292,12 @@ public final class TradedIdLog
         }
         bucket.set(bucket.latest(), filter);
         return false;
+    }
+
+    /** Counts the entries that lookups have read. It is not replicated state. */
+    long chainStepCount()
+    {
+        return chainStepCount;
     }
 
     private static boolean blocks(final long key, final long idHash, final boolean mayReuseId)
@@ -326,15 +338,15 @@ public final class TradedIdLog
         return (int)(key >>> Integer.SIZE) & BUCKETS - 1;
     }
 
-    /** Three of 32 bits. They depend neither on the key's flag nor on its bucket. */
+    /** Four of 32 bits. They depend neither on the key's flag nor on its bucket. */
     private static int filterBits(final long key)
     {
-        return 1 << (int)(key >>> 1) | 1 << (int)(key >>> 6) | 1 << (int)(key >>> 11);
+        return 1 << (int)(key >>> 1) | 1 << (int)(key >>> 6) | 1 << (int)(key >>> 11) | 1 << (int)(key >>> 16);
     }
 
     private static long unlistedBit(final long key)
     {
-        return 1L << (key >>> 16);
+        return 1L << (key >>> 21);
     }
 
     private static boolean mayHave(final int filter, final long key)

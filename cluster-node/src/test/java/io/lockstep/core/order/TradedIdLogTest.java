@@ -145,6 +145,25 @@ class TradedIdLogTest
         assertTrue(log.contains(idHash, false));
     }
 
+    /** Only the keys of one bucket in 256 take part, which loads those buckets as the whole rate would. */
+    @Test
+    void shouldSeldomReadAnEntryForANewIdWhenItStaysNearItsCapacity()
+    {
+        final long sampledBuckets = ~(0xFFL << Integer.SIZE);
+        final int keysPerSecond = (int)(ExchangeLimits.MAX_TRADED_IDS / (RETENTION_S + 1) / 256);
+        final long lookupCount = 10 * RETENTION_S * keysPerSecond;
+        for (long i = 0; i < lookupCount; i++)
+        {
+            final long idHash = Hashing64.finish(i) & sampledBuckets;
+            log.advanceTime((1 + i / keysPerSecond) * SECOND_NS);
+            assertFalse(log.contains(idHash, false));
+            log.add(idHash);
+        }
+
+        final double stepsPerLookup = (double)log.chainStepCount() / lookupCount;
+        assertTrue(stepsPerLookup > 0 && stepsPerLookup < 0.2, stepsPerLookup + " cache misses for each lookup");
+    }
+
     private List<Entry> entries()
     {
         final List<Entry> entries = new ArrayList<>();
