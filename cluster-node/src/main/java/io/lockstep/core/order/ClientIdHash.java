@@ -3,8 +3,6 @@ package io.lockstep.core.order;
 import io.lockstep.core.book.Order;
 import io.lockstep.core.types.RequestId;
 
-import static io.lockstep.core.types.Hashing64.finish;
-
 /**
  * Hashes an account id and a client order id for order look-ups. The hash is salted with a secret, because a trader
  * could otherwise choose colliding ids and slow down every order (hash flooding).
@@ -28,18 +26,10 @@ final class ClientIdHash
         return (int)(wideHash >>> Integer.SIZE);
     }
 
-    /**
-     * Returns all 64 bits, of which {@link #of} is the upper half. A traded id is matched by this hash alone, so each
-     * word passes the finaliser. Otherwise a difference in one word could cancel a difference in the next.
-     */
+    /** Returns all 64 bits, of which {@link #of} is the upper half. A traded id is matched by this hash alone. */
     long wide(final long accountId, final RequestId clientId)
     {
-        final long hash = finish(finish(finish(accountId ^ secret) ^ clientId.word0()) ^ clientId.word1());
-        if (0 == (clientId.word2() | clientId.word3() | clientId.word4()))
-        {
-            return hash;
-        }
-        return finish(finish(finish(hash ^ clientId.word2()) ^ clientId.word3()) ^ clientId.word4());
+        return clientId.digest(accountId, secret);
     }
 
     int of(final Order order)

@@ -15,10 +15,19 @@ public final class Hashing64
     {
     }
 
-    /** Folds a value into a running hash. The order of the values matters. */
+    /**
+     * Folds a value into a running hash. The order of the values matters. A difference in the top bits of one value can
+     * cancel a difference in the next, so similar texts may collide.
+     */
     public static long mix(final long hash, final long value)
     {
         return (Long.rotateLeft(hash, 26) ^ value) * MULTIPLIER;
+    }
+
+    /** Combines both halves of the 128-bit product. Unlike {@link #mix}, it needs operands that look random. */
+    static long multiplyAndFold(final long left, final long right)
+    {
+        return Math.multiplyHigh(left, right) ^ left * right;
     }
 
     /** Makes every bit of the result depend on every input bit. This is the 64-bit finaliser of MurmurHash3. */

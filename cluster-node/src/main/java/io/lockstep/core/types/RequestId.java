@@ -11,6 +11,9 @@ public final class RequestId
 
     private static final long EVERY_BYTE = 0x0101_0101_0101_0101L;
     private static final long TOP_BITS = 0x8080_8080_8080_8080L;
+    /** Neither these keys nor their difference are ASCII, so no id can cancel a key or swap the two operands. */
+    private static final long LEFT_KEY = 0xC4CE_B9FE_1A85_EC53L;
+    private static final long RIGHT_KEY = 0x9E37_79B9_7F4A_7C15L;
 
     private long word0;
     private long word1;
@@ -78,7 +81,10 @@ public final class RequestId
             word3 == other.word3 && word4 == other.word4;
     }
 
-    /** Returns a well-mixed 64-bit hash of this id and the account that it is unique for. */
+    /**
+     * Returns a hash of this id and the account that it is unique for. Similar ids may collide, so use {@link #digest}
+     * where the ids themselves are not compared.
+     */
     public long hash(final long accountId)
     {
         long hash = Hashing64.mix(accountId, word0);
@@ -90,6 +96,23 @@ public final class RequestId
             hash = Hashing64.mix(hash, word4);
         }
         return Hashing64.finish(hash);
+    }
+
+    /**
+     * Returns a salted hash of this id and its account, for which similar ids collide no more often than random ones.
+     * Snapshots hold the result, so it must never change.
+     */
+    public long digest(final long accountId, final long salt)
+    {
+        final long left = salt ^ LEFT_KEY;
+        final long right = salt ^ RIGHT_KEY;
+        long hash = Hashing64.multiplyAndFold(word0 ^ left, word1 ^ right);
+        if ((word2 | word3 | word4) != 0)
+        {
+            hash = Hashing64.multiplyAndFold(word2 ^ left, word3 ^ hash);
+            hash = Hashing64.multiplyAndFold(word4 ^ left, hash);
+        }
+        return Hashing64.multiplyAndFold(accountId ^ right, hash);
     }
 
     /**

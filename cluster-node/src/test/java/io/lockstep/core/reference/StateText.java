@@ -389,7 +389,7 @@ final class StateText implements StateVisitor
         for (final ModelOrders.TradedId id : exchange.orders.tradedIds)
         {
             final long hash =
-                new RequestId().set(id.clientOrderId()).hash(id.accountId() ^ Hashing64.finish(exchange.chainId));
+                new RequestId().set(id.clientOrderId()).digest(id.accountId(), Hashing64.finish(exchange.chainId));
             onTradedIds(id.evictedSecond(), new long[]{ TradedIdLog.key(hash, id.isReusable()) }, 1);
         }
     }
