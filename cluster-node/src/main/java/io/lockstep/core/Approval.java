@@ -46,7 +46,7 @@ public final class Approval
      */
     public long keyPersonId;
 
-    Approval clear(final ApprovalKind newKind, final Requester requester)
+    Approval clear(final ApprovalKind newKind, final Requester requester, final long requesterId)
     {
         requestedBy.set(requester.name);
         System.arraycopy(requester.reason, 0, reason, 0, reason.length);
@@ -63,7 +63,7 @@ public final class Approval
         toAccountId = NULL_VALUE;
         approverId = 0;
         expireTimeNs = NULL_VALUE;
-        keyPersonId = requester.personId;
+        keyPersonId = requesterId;
         return this;
     }
 
@@ -98,6 +98,23 @@ public final class Approval
             amount == other.amount && withdrawalsAbove == other.withdrawalsAbove && toAccountId == other.toAccountId &&
             depositsAbove == other.depositsAbove && transfersAbove == other.transfersAbove &&
             transferId.isSame(other.transferId) && note.isSame(other.note);
+    }
+
+    /** Whether this person has asked, in person or through a key that was not approved yet. */
+    boolean isRequestedBy(final Name name, final boolean isApiKey)
+    {
+        return PersonIds.matches(personId, name, isApiKey) || PersonIds.matches(keyPersonId, name, isApiKey);
+    }
+
+    /** Whether it is the approval of the API key with exactly this name. */
+    boolean isOfKey(final Name key)
+    {
+        boolean isSame = ApprovalKind.KEY == kind;
+        for (int i = 0; isSame && i < Name.WORDS; i++)
+        {
+            isSame = reason[i] == key.word(i);
+        }
+        return isSame;
     }
 
     /** Whether it has terms that the released composite cannot hold. */

@@ -51,7 +51,7 @@ final class ApprovalGate
         {
             return RejectCode.NONE;
         }
-        request.clear(kind, requester).transferId.set(command.transferId);
+        request.clear(kind, requester, requesterId()).transferId.set(command.transferId);
         request.accountId = command.accountId;
         request.assetId = command.assetId;
         request.amount = command.amount;
@@ -66,7 +66,7 @@ final class ApprovalGate
     /** Records a rule that needs approval, and returns the reject code. */
     RejectCode requestRule(final ApprovalKind kind, final int assetId, final long firstAbove, final long secondAbove)
     {
-        request.clear(kind, requester).assetId = assetId;
+        request.clear(kind, requester, requesterId()).assetId = assetId;
         if (ApprovalKind.RULE == kind)
         {
             request.amount = firstAbove;
@@ -83,7 +83,7 @@ final class ApprovalGate
     /** The request names the first asset with a rule, because released consumers expect an asset. */
     RejectCode requestFenceLift()
     {
-        request.clear(ApprovalKind.FENCE, requester);
+        request.clear(ApprovalKind.FENCE, requester, requesterId());
         while (!approvals.rule(request.assetId).isSet())
         {
             request.assetId++;
@@ -105,7 +105,7 @@ final class ApprovalGate
         {
             return RejectCode.UNKNOWN_API_KEY;
         }
-        return null != approvals.ofKey(requester.personId) ? RejectCode.SAME_PERSON : RejectCode.NONE;
+        return isRequesterUnapproved() ? RejectCode.SAME_PERSON : RejectCode.NONE;
     }
 
     boolean isStrict()
@@ -145,7 +145,7 @@ final class ApprovalGate
         {
             return RejectCode.UNKNOWN_API_KEY;
         }
-        if (null != approvals.ofKey(requester.personId))
+        if (isRequesterUnapproved())
         {
             return RejectCode.SAME_PERSON;
         }
@@ -158,8 +158,38 @@ final class ApprovalGate
      */
     boolean isRequesterRevoked()
     {
-        return Requester.personId(requester.name, true) == requester.personId &&
-            state.apiKeys.isRevoked(requester.name);
+        return requester.isApiKey && state.apiKeys.isRevoked(requester.name);
+    }
+
+    /** Whether the requester is a key that waits for its own approval. */
+    boolean isRequesterUnapproved()
+    {
+        return null != waitingKey(requester.name, requester.isApiKey);
+    }
+
+    long requesterId()
+    {
+        return PersonIds.of(requester.name, requester.isApiKey, state.featureLevel);
+    }
+
+    private long keyId(final Name key)
+    {
+        return PersonIds.of(key, true, state.featureLevel);
+    }
+
+    /** Returns the approval that this person waits for as a key, or null. */
+    private Approval waitingKey(final Name name, final boolean isApiKey)
+    {
+        if (!comparesNames())
+        {
+            return approvals.ofKeyId(PersonIds.of(name, isApiKey, state.featureLevel));
+        }
+        return isApiKey ? approvals.ofKey(name) : null;
+    }
+
+    private boolean comparesNames()
+    {
+        return Feature.DISTINCT_HASHES.isOn(state.featureLevel);
     }
 
     /**
@@ -168,7 +198,9 @@ final class ApprovalGate
      */
     private boolean needsApproval(final Name key)
     {
-        return approvals.hasRules() && Requester.personId(key, true) != requester.personId;
+        final boolean isRequester =
+            comparesNames() ? requester.isApiKey && key.equals(requester.name) : keyId(key) == requesterId();
+        return approvals.hasRules() && !isRequester;
     }
 
     /**
@@ -182,13 +214,13 @@ final class ApprovalGate
         if (needsApproval(key))
         {
             onKeyRevoked(key);
-            request.clear(ApprovalKind.KEY, requester).keyPersonId = Requester.personId(key, true);
+            request.clear(ApprovalKind.KEY, requester, requesterId()).keyPersonId = keyId(key);
             for (int i = 0; i < Requester.REASON_WORDS; i++)
             {
                 request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
             }
             final boolean isOwn = null == issuer || isStrict() && !state.recovery.isCorrection(requester);
-            add(isOwn ? requester.personId : Requester.personId(issuer, true));
+            add(isOwn ? requesterId() : keyId(issuer));
         }
     }
 
@@ -198,14 +230,12 @@ final class ApprovalGate
      */
     void onSecretWithdrawn(final Name key)
     {
-        final long personId = Requester.personId(key, true);
         for (int i = approvals.size() - 1; i >= 0 && isStrict(); i--)
         {
             final Approval approval = approvals.at(i);
             final boolean isItsPermit = ApprovalStatus.PERMITTED == approval.status &&
-                (personId == approval.approverId || 0 == approval.approverId);
-            if (ApprovalKind.KEY != approval.kind &&
-                (isItsPermit || personId == approval.personId || personId == approval.keyPersonId))
+                (PersonIds.matches(approval.approverId, key, true) || 0 == approval.approverId);
+            if (ApprovalKind.KEY != approval.kind && (isItsPermit || approval.isRequestedBy(key, true)))
             {
                 end(approval, ApprovalStatus.EXPIRED);
             }
@@ -214,7 +244,7 @@ final class ApprovalGate
 
     void onKeyRevoked(final Name key)
     {
-        final Approval waiting = approvals.ofKey(Requester.personId(key, true));
+        final Approval waiting = waitingKey(key, true);
         if (null != waiting)
         {
             end(waiting, ApprovalStatus.DECLINED);
@@ -224,8 +254,8 @@ final class ApprovalGate
     /** The requester. A key that is not approved yet counts as the person who issued it. */
     private long person()
     {
-        final Approval key = approvals.ofKey(requester.personId);
-        return null == key ? requester.personId : key.personId;
+        final Approval key = waitingKey(requester.name, requester.isApiKey);
+        return null == key ? requesterId() : key.personId;
     }
 
     private void add(final long personId)

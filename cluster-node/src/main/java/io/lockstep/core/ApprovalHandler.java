@@ -121,8 +121,7 @@ final class ApprovalHandler
         {
             return reject(RejectCode.UNKNOWN_API_KEY, approval.assetId);
         }
-        if (approval.personId == requester.personId || approval.keyPersonId == requester.personId ||
-            null != approvals.ofKey(requester.personId))
+        if (approval.isRequestedBy(requester.name, requester.isApiKey) || gate.isRequesterUnapproved())
         {
             return reject(RejectCode.SAME_PERSON, approval.assetId);
         }
@@ -164,7 +163,7 @@ final class ApprovalHandler
             return outcome.duplicate();
         }
         approval.status = ApprovalStatus.PERMITTED;
-        approval.approverId = gate.isStrict() ? requester.personId : 0;
+        approval.approverId = gate.isStrict() ? gate.requesterId() : 0;
         approval.expireTimeNs = state.nowNs + ExchangeLimits.APPROVAL_TIMEOUT_NS;
         events.onApprovalChanged(approval);
         return outcome;

@@ -2,6 +2,7 @@ package io.lockstep.core;
 
 import io.lockstep.core.types.ApprovalKind;
 import io.lockstep.core.types.ExchangeLimits;
+import io.lockstep.core.types.Name;
 
 import java.util.Arrays;
 
@@ -108,7 +109,20 @@ final class Approvals
     }
 
     /** Returns the approval that an API key waits for, or null. */
-    Approval ofKey(final long keyPersonId)
+    Approval ofKey(final Name key)
+    {
+        for (int i = 0; i < size; i++)
+        {
+            if (records[i].isOfKey(key))
+            {
+                return records[i];
+            }
+        }
+        return null;
+    }
+
+    /** As {@link #ofKey}, for the feature levels that match a key by its person id. */
+    Approval ofKeyId(final long keyPersonId)
     {
         for (int i = 0; i < size; i++)
         {

@@ -12,6 +12,7 @@ import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -62,8 +63,7 @@ final class MoneyCommandHandler
     private CommandOutcome move(final MoneyCommand command, final BalanceReason reason, final boolean isApproved)
     {
         final int accountIndex = ubs.accountIndex(command.accountId);
-        final long fingerprint = fingerprint(command, reason);
-        RejectCode code = check(command, reason, accountIndex, fingerprint);
+        RejectCode code = check(command, reason, accountIndex);
         if (RejectCode.NONE == code && !outcome.isDuplicate() && !isApproved)
         {
             code = gate.admit(command, reason);
@@ -83,6 +83,7 @@ final class MoneyCommandHandler
         {
             inherit(command, reason);
         }
+        final long fingerprint = fingerprint(command, reason, Feature.DISTINCT_HASHES.isOn(state.featureLevel));
         transfers.add(
             command.accountId, command.transferId, TransferLog.COMMAND, state.nowNs, fingerprint,
             change.after.available(), change.after.held());
@@ -179,11 +180,7 @@ final class MoneyCommandHandler
         change.note.clear();
     }
 
-    private RejectCode check(
-        final MoneyCommand command,
-        final BalanceReason reason,
-        final int accountIndex,
-        final long fingerprint)
+    private RejectCode check(final MoneyCommand command, final BalanceReason reason, final int accountIndex)
     {
         final boolean isTransfer = BalanceReason.TRANSFER_OUT == reason;
         if (!command.transferId.isValid() || (BalanceReason.ADJUSTMENT == reason && !command.note.isValid()))
@@ -195,7 +192,7 @@ final class MoneyCommandHandler
         {
             return RejectCode.UNKNOWN_ACCOUNT;
         }
-        final RejectCode known = checkKnown(command, fingerprint);
+        final RejectCode known = checkKnown(command, reason);
         if (RejectCode.NONE != known || outcome.isDuplicate())
         {
             return known;
@@ -245,10 +242,10 @@ final class MoneyCommandHandler
     }
 
     /** Checks for an earlier use of the transfer id: a resend is a duplicate, and a different command is rejected. */
-    private RejectCode checkKnown(final MoneyCommand command, final long fingerprint)
+    private RejectCode checkKnown(final MoneyCommand command, final BalanceReason reason)
     {
         final int index = transfers.find(command.accountId, command.transferId);
-        if (TransferLog.NONE != index && transfers.fingerprint(index) == fingerprint)
+        if (TransferLog.NONE != index && isFingerprintOf(transfers.fingerprint(index), command, reason))
         {
             outcome.duplicate().withBalance(transfers.available(index), transfers.held(index));
             return RejectCode.NONE;
@@ -402,8 +399,14 @@ final class MoneyCommandHandler
         return outcome.reject(code);
     }
 
+    /** Accepts both forms, because the feature level may have been raised since the transfer. */
+    private static boolean isFingerprintOf(final long stored, final MoneyCommand command, final BalanceReason reason)
+    {
+        return stored == fingerprint(command, reason, true) || stored == fingerprint(command, reason, false);
+    }
+
     /** Hashes the business fields, to distinguish a resend from a different command with the same transfer id. */
-    private static long fingerprint(final MoneyCommand command, final BalanceReason reason)
+    private static long fingerprint(final MoneyCommand command, final BalanceReason reason, final boolean hasDigest)
     {
         long hash = Hashing64.mix(Hashing64.mix(reason.code(), command.assetId), command.amount);
         if (BalanceReason.TRANSFER_OUT == reason)
@@ -412,7 +415,7 @@ final class MoneyCommandHandler
         }
         if (BalanceReason.ADJUSTMENT == reason)
         {
-            hash = Hashing64.mix(hash, command.note.hash(0));
+            hash = Hashing64.mix(hash, hasDigest ? command.note.digest(0, 0) : command.note.hash(0));
         }
         return Hashing64.finish(hash);
     }

@@ -314,8 +314,8 @@ final class OrderCommandHandler
         {
             return reject(code, command.target.orderId, replacement);
         }
-        draft.fingerprint = OrderFingerprint.of(replacement, OrderFingerprint.targetKey(command.target));
         final Order known = findKnown(replacement, draft);
+        draft.fingerprint = OrderFingerprint.of(command, known, state.featureLevel);
         if (null != known && !(replacement.isIdFreedByClose && hasTarget && known.orderId() == target.orderId()))
         {
             return answerResend(known, command.target.orderId, replacement);

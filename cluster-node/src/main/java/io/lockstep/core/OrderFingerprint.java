@@ -1,37 +1,73 @@
 package io.lockstep.core;
 
+import io.lockstep.core.book.Order;
 import io.lockstep.core.command.OrderReference;
 import io.lockstep.core.command.PlaceOrder;
 import io.lockstep.core.command.PlaceOrderList;
 import io.lockstep.core.command.PlaceTrailingStop;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.core.types.Hashing64;
+import io.lockstep.core.types.RequestId;
+import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
-/** Hashes the business fields of an order command, to distinguish a resend from a different order with the same id. */
+/**
+ * Hashes the business fields of an order command, to distinguish a resend from a different order with the same id.
+ * <p>
+ * From {@link Feature#DISTINCT_HASHES} on, the ids among those fields enter as digests. A resend of an order that was
+ * placed below that level gets the earlier form, so that it still matches.
+ */
 final class OrderFingerprint
 {
     private OrderFingerprint()
     {
     }
 
-    /** Identifies the order to replace. */
-    static long targetKey(final OrderReference target)
+    /** @param known the order that already has the replacement's id, or null. */
+    static long of(final ReplaceOrder command, final Order known, final int featureLevel)
     {
-        return NULL_VALUE != target.orderId ? target.orderId : target.clientOrderId.hash(target.accountId);
+        final boolean hasDigests = Feature.DISTINCT_HASHES.isOn(featureLevel) &&
+            (null == known || known.fingerprint() != ofReplacement(command, false));
+        return ofReplacement(command, hasDigests);
     }
 
-    /** Hashes one order of a list. The hash covers the whole list, so any of its orders detects a resend. */
-    static long of(final PlaceOrderList command, final int number)
+    private static long ofReplacement(final ReplaceOrder command, final boolean hasDigests)
     {
-        long hash = Hashing64.mix(command.contingencyType.code(), command.clientListId.hash(command.accountId));
+        final OrderReference target = command.target;
+        final boolean isById = NULL_VALUE != target.orderId;
+        return of(
+            command.replacement, isById ? target.orderId : hash(target.clientOrderId, target.accountId, hasDigests));
+    }
+
+    /**
+     * Hashes one order of a list. The hash covers the whole list, so any of its orders detects a resend.
+     *
+     * @param known the order that already has this order's id, or null.
+     */
+    static long of(final PlaceOrderList command, final int number, final Order known, final int featureLevel)
+    {
+        final boolean hasDigests = Feature.DISTINCT_HASHES.isOn(featureLevel) &&
+            (null == known || known.fingerprint() != ofList(command, number, false));
+        return ofList(command, number, hasDigests);
+    }
+
+    private static long ofList(final PlaceOrderList command, final int number, final boolean hasDigests)
+    {
+        long hash =
+            Hashing64.mix(command.contingencyType.code(), hash(command.clientListId, command.accountId, hasDigests));
         for (int i = 0; i < command.contingencyType.orderCount(); i++)
         {
             hash = Hashing64.mix(hash, of(command.orders[i], NULL_VALUE));
-            hash = Hashing64.mix(hash, command.orders[i].clientOrderId.hash(command.accountId));
+            hash = Hashing64.mix(hash, hash(command.orders[i].clientOrderId, command.accountId, hasDigests));
             hash = 0 == command.trailingBps[i] ? hash : Hashing64.mix(hash, command.trailingBps[i]);
         }
         return Hashing64.finish(Hashing64.mix(hash, number));
+    }
+
+    private static long hash(final RequestId id, final long accountId, final boolean isDigest)
+    {
+        return isDigest ? id.digest(accountId, 0) : id.hash(accountId);
     }
 
     static long of(final PlaceTrailingStop command)

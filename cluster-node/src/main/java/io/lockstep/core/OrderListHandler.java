@@ -118,8 +118,8 @@ final class OrderListHandler
         boolean isKnown = false;
         for (int i = 0; i < count; i++)
         {
-            drafts[i].fingerprint = OrderFingerprint.of(command, i);
             final Order known = orderHandler.findKnown(command.orders[i], drafts[i]);
+            drafts[i].fingerprint = OrderFingerprint.of(command, i, known, state.featureLevel);
             if (null != known && !OrderCommandHandler.isRepeat(known, command.orders[i], drafts[i]))
             {
                 return RejectCode.DUPLICATE_CLIENT_ORDER_ID;

@@ -1,6 +1,7 @@
 package io.lockstep.service;
 
 import io.lockstep.core.ubs.UBSCore;
+import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.EventStream;
 import io.lockstep.sbe.client.AdjustBalanceEncoder;
 import io.lockstep.sbe.client.AttributedCommandEncoder;
@@ -57,14 +58,23 @@ final class ControlFixture
 
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    ServiceFixture service = new ServiceFixture().startEmpty().setUp();
-    final ConnectedSession gateway = service.trader("gateway", "GATEWAY,CASHIER,ADMIN", "");
-    final ConnectedSession operator = service.trader("operator", "ADMIN,CASHIER", "");
-    final ConnectedSession node = service.trader("node", "ADMIN,NODE", "");
+    ServiceFixture service;
+    final ConnectedSession gateway;
+    final ConnectedSession operator;
+    final ConnectedSession node;
     private long correlationId = 1;
 
     ControlFixture()
     {
+        this(FeatureLevel.LATEST);
+    }
+
+    ControlFixture(final int featureLevel)
+    {
+        service = new ServiceFixture().atLevel(featureLevel).startEmpty().setUp();
+        gateway = service.trader("gateway", "GATEWAY,CASHIER,ADMIN", "");
+        operator = service.trader("operator", "ADMIN,CASHIER", "");
+        node = service.trader("node", "ADMIN,NODE", "");
         service.buffer.checkLimit(4_096);
     }
 

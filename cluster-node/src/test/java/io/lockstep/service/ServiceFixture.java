@@ -73,6 +73,7 @@ final class ServiceFixture
     long logPosition;
     long skippedNs;
     private long lastSessionId;
+    private int genesisLevel = FeatureLevel.LATEST;
 
     ServiceFixture()
     {
@@ -251,10 +252,16 @@ final class ServiceFixture
         return sessions.get(sessionId);
     }
 
+    ServiceFixture atLevel(final int featureLevel)
+    {
+        genesisLevel = featureLevel;
+        return this;
+    }
+
     int genesis()
     {
         new GenesisAtLevelEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(1).chainId(CHAIN_ID)
-            .featureLevel(FeatureLevel.LATEST);
+            .featureLevel(genesisLevel);
         return MessageHeaderEncoder.ENCODED_LENGTH + GenesisAtLevelEncoder.BLOCK_LENGTH;
     }
 

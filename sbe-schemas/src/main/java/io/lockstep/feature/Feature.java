@@ -84,7 +84,9 @@ public enum Feature
      * A resent command without a stored verdict cannot change a later order with the same id, or repeat a rejected
      * move.
      */
-    LATE_CHANGES(9);
+    LATE_CHANGES(9),
+    /** Approvals and resends tell similar names and ids apart. Before, some of them have the same hash. */
+    DISTINCT_HASHES(9);
 
     private final int level;
 

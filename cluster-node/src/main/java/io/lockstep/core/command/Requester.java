@@ -1,6 +1,5 @@
 package io.lockstep.core.command;
 
-import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Name;
 
 /** The person behind a money or administrative command. Mutable and reused. */
@@ -13,8 +12,8 @@ public final class Requester
     public final Name name = new Name();
     /** The text, little-endian. The core only stores it. */
     public final long[] reason = new long[REASON_WORDS];
-    /** See {@link #personId(Name, boolean)}. */
-    public long personId;
+    /** Whether {@link #name} is an API key's. An API key and a principal of the same name are two persons. */
+    public boolean isApiKey;
     public long sessionId;
     /** Whether the sender has the nodes' own credentials, as the one that prepares a restore does. */
     public boolean isNode;
@@ -24,10 +23,4 @@ public final class Requester
     public boolean isOperator;
     /** Whether an operator has marked the command as the repetition of a change that a restore lost. */
     public boolean claimsCorrection;
-
-    /** An API key and a principal of the same name are two persons. */
-    public static long personId(final Name name, final boolean isApiKey)
-    {
-        return Hashing64.mix(name.hash(), isApiKey ? 1 : 2);
-    }
 }

@@ -55,6 +55,7 @@ public final class Name
         return true;
     }
 
+    /** Similar names may collide. */
     public long hash()
     {
         long hash = 0;
@@ -63,6 +64,17 @@ public final class Name
             hash = Hashing64.mix(hash, word);
         }
         return Hashing64.finish(hash);
+    }
+
+    /** Returns a hash for which similar names collide no more often than random ones. Snapshots hold the result. */
+    public long digest()
+    {
+        long hash = 0;
+        for (final long word : words)
+        {
+            hash = Hashing64.finish(hash ^ word);
+        }
+        return hash;
     }
 
     @Override

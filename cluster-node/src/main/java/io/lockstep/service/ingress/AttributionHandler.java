@@ -98,7 +98,7 @@ final class AttributionHandler
                 requester.name.word(i / Long.BYTES, requester.name.word(i / Long.BYTES) | character);
             }
         }
-        requester.personId = Requester.personId(requester.name, isNamed);
+        requester.isApiKey = isNamed;
         requester.sessionId = command.session.id();
         requester.isNode = principal.has(Role.NODE);
         requester.isGateway = isGateway;

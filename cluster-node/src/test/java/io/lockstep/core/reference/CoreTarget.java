@@ -75,7 +75,7 @@ public final class CoreTarget
         PackedText.set(requester.name, sender.name());
         final String reason = sender.reason();
         Arrays.setAll(requester.reason, i -> PackedText.word(reason, i));
-        requester.personId = Requester.personId(requester.name, Sender.Role.API_KEY == sender.role());
+        requester.isApiKey = Sender.Role.API_KEY == sender.role();
         requester.sessionId = sender.sessionId();
         requester.isNode = Sender.PREPARER.equals(sender);
         requester.isGateway = Sender.Role.API_KEY == sender.role();

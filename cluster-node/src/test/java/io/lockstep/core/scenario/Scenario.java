@@ -125,6 +125,13 @@ public final class Scenario
         return of(instrument(0, 0, 0), featureLevel);
     }
 
+    Scenario raiseLevel()
+    {
+        assertEquals(RejectCode.NONE, machine.setFeatureLevel(FeatureLevel.LATEST).code());
+        events.take();
+        return this;
+    }
+
     private static Scenario of(final InstrumentDefinition definition, final int featureLevel)
     {
         final Scenario scenario = new Scenario();

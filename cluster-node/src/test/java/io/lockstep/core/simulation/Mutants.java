@@ -180,7 +180,7 @@ final class Mutants
             "state.nextTradeId = Math.max(state.nextTradeId, idFloor);", "");
         add("permit covers any amount", "Approval.java", "amount == other.amount && ", "");
         add("unapproved key is a person of its own", "ApprovalGate.java",
-            "null == key ? requester.personId : key.personId", "requester.personId");
+            "null == key ? requesterId() : key.personId", "requesterId()");
     }
 
     private static void rest()
