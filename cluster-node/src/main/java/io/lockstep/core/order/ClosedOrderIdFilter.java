@@ -35,7 +35,8 @@ final class ClosedOrderIdFilter
      */
     ClosedOrderIdFilter(final int window, final int capacity)
     {
-        final int groupCount = Math.max(1, capacity / (2 * CHAINS));
+        // With half as many groups, 3.5 % of new ids pass the filter, and each then takes several cache misses.
+        final int groupCount = Math.max(1, capacity / CHAINS);
         groups = new OffHeapMemory((long)groupCount * Group.LENGTH).clear();
         group = new Group(groups);
         groupMask = groupCount - 1;
@@ -71,7 +72,7 @@ final class ClosedOrderIdFilter
 
     private static int chain(final long spread)
     {
-        return (int)(spread >>> 46) & CHAINS - 1;
+        return (int)(spread >>> 52) & CHAINS - 1;
     }
 
     /** Adds a closed order at a ring position, counted from 1. Returns the previous head of its chain, or 0. */

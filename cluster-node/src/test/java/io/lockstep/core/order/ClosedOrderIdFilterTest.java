@@ -23,6 +23,7 @@ class ClosedOrderIdFilterTest
             assertTrue(filter.mightContain(ids[Math.max(0, i + 1 - window)]), "seed " + seed + ", id " + i);
             remembered += i >= 4 * window && filter.mightContain(ids[i - 4 * window]) ? 1 : 0;
         }
-        assertTrue(remembered < ids.length / 50, remembered + " old ids are still found, seed " + seed);
+        // Half of the ids are looked up, so this allows 1 % of false positives, and a few in a tiny filter.
+        assertTrue(remembered <= 2 + ids.length / 200, remembered + " old ids are still found, seed " + seed);
     }
 }
