@@ -11,26 +11,21 @@ import io.lockstep.core.types.Invariants;
  * so a chain ends at the first position that has left the ring, and removal never updates the index. The memory is
  * allocated once.
  * <p>
- * Nearly every lookup is for a new key, and following a link is a cache miss. A bucket therefore also holds a 16-bit
+ * Nearly every lookup is for a new key, and following a link is a cache miss. A bucket therefore also holds a 32-bit
  * Bloom filter of its chain's keys, which is reset when the whole chain has left the ring.
  */
 public final class VerdictLog
 {
     private static final long NEVER = Long.MIN_VALUE;
-    /** The remaining 48 bits hold the positions of nine years at a million commands a second. */
-    private static final int FILTER_BITS = 16;
-    private static final long FILTER_MASK = (1L << FILTER_BITS) - 1;
 
     private final int capacity;
     private final long retentionNs;
     /** Null until {@link #allocate}. */
     private StoredVerdict records;
     private OffHeapMemory buckets;
-    /**
-     * Positions start at 1. An empty bucket holds 0, which is always below the head and so reads as the end of a chain.
-     */
-    private long head = 1;
-    private long tail = 1;
+    /** Positions start at 1, so the 0 of an empty bucket reads as the end of a chain. */
+    private long head;
+    private long tail;
     private long oldestClusterTimeNs = Long.MAX_VALUE;
     private long evictedRequestTimeNs = NEVER;
     private long evictedClusterTimeNs = NEVER;
@@ -38,8 +33,15 @@ public final class VerdictLog
     /** @param capacity must be a power of two. */
     VerdictLog(final int capacity, final long retentionNs)
     {
+        this(capacity, retentionNs, 1);
+    }
+
+    VerdictLog(final int capacity, final long retentionNs, final long firstPosition)
+    {
         this.capacity = capacity;
         this.retentionNs = retentionNs;
+        head = firstPosition;
+        tail = firstPosition;
     }
 
     public int size()
@@ -81,10 +83,10 @@ public final class VerdictLog
         allocate();
         final long bucket = bucket(verdict.key);
         final long entry = buckets.getLong(bucket);
-        final long previous = entry >>> FILTER_BITS;
-        final long filter = previous < head ? 0 : entry & FILTER_MASK;
+        final long previous = positionIn(entry);
+        final int filter = previous < head ? 0 : (int)entry;
         records.at(tail).write(previous, verdict);
-        buckets.putLong(bucket, tail++ << FILTER_BITS | filter | filterBits(verdict.key));
+        buckets.putLong(bucket, tail++ << Integer.SIZE | Integer.toUnsignedLong(filter | filterBits(verdict.key)));
         oldestClusterTimeNs = Math.min(oldestClusterTimeNs, verdict.clusterTimeNs);
     }
 
@@ -108,7 +110,17 @@ public final class VerdictLog
     private long latest(final long key)
     {
         final long entry = head == tail ? 0 : buckets.getLong(bucket(key));
-        return 0 == (filterBits(key) & ~entry) ? entry >>> FILTER_BITS : 0;
+        return 0 == (filterBits(key) & ~(int)entry) ? positionIn(entry) : 0;
+    }
+
+    /**
+     * A bucket holds the lower half of a position, which stands for the latest such position. If the bucket is so old
+     * that this is wrong, it only leads to keys that do not match.
+     */
+    private long positionIn(final long entry)
+    {
+        final long newest = tail - 1;
+        return newest - Integer.toUnsignedLong((int)newest - (int)(entry >>> Integer.SIZE));
     }
 
     /** Reads the key's bucket, so that it is in the cache for {@link #find}. The result means nothing. */
@@ -196,10 +208,10 @@ public final class VerdictLog
         return Hashing64.finish(hash);
     }
 
-    /** Chooses two bits by the key's top byte, because its low bits choose the bucket. */
-    private static long filterBits(final long key)
+    /** Chooses four bits by the key's top bits, because its low bits choose the bucket. */
+    private static int filterBits(final long key)
     {
-        return 1L << (key >>> 60) | 1L << (key >>> 56 & FILTER_BITS - 1);
+        return 1 << (int)(key >>> 59) | 1 << (int)(key >>> 54) | 1 << (int)(key >>> 49) | 1 << (int)(key >>> 44);
     }
 
     private long bucket(final long key)
