@@ -4,6 +4,7 @@ import io.lockstep.core.CommandPrefetcher;
 import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.feature.Feature;
 import io.lockstep.sbe.batch.BatchReader;
 import io.lockstep.sbe.client.IdempotentCommandDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
@@ -30,6 +31,7 @@ final class BatchPrefetcher
     private final CommandPrefetcher records;
     private final LogPrefetcher books;
     private int keyCount;
+    private int featureLevel;
     /** Keeps the JIT compiler from eliminating the reads. */
     private long sum;
 
@@ -45,6 +47,7 @@ final class BatchPrefetcher
     void prefetch(final BatchReader batch, final int first)
     {
         final DirectBuffer buffer = batch.buffer();
+        featureLevel = core.featureLevel();
         final boolean hasLargeBooks = records.isWorthwhile();
         final boolean prefetchesAccounts = records.takeManyIdSearches() || records.hasManyAccounts();
         for (int i = first, end = Math.min(batch.count(), first + MAX_COMMANDS); i < end; i++)
@@ -78,16 +81,19 @@ final class BatchPrefetcher
         records.read();
     }
 
-    /** The {@link Deduplicator#blockHash} of a prefetched order without envelopes; otherwise NO_HASH. */
+    /**
+     * The {@link CommandHasher#blockHash} of a prefetched order without envelopes. It is NO_HASH for other commands,
+     * and if the batch has raised the feature level.
+     */
     long blockHash(final int index)
     {
-        return orderKeys[index % MAX_COMMANDS];
+        return featureLevel == core.featureLevel() ? orderKeys[index % MAX_COMMANDS] : CommandHasher.NO_HASH;
     }
 
     /** Notes the key of the command's verdict. Returns false unless the decoder is then at a valid command. */
     private boolean decode(final DirectBuffer buffer, final int offset, final int length, final int slot)
     {
-        orderKeys[slot] = Deduplicator.NO_HASH;
+        orderKeys[slot] = CommandHasher.NO_HASH;
         if (RejectCode.NONE != decoder.wrap(buffer, offset, length))
         {
             return false;
@@ -95,14 +101,14 @@ final class BatchPrefetcher
         if (CommandKind.IDEMPOTENT_COMMAND == decoder.kind())
         {
             logs[keyCount] = verdicts.requests;
-            keys[keyCount++] = Deduplicator.requestKey(
+            keys[keyCount++] = CommandHasher.requestKey(
                 core.chainId(), decoder.longAt(IdempotentCommandDecoder.keyHighEncodingOffset()));
             return RejectCode.NONE == decoder.unwrap(buffer);
         }
         if (DeduplicationRule.Scope.ORDER == decoder.kind().deduplication.scope())
         {
             logs[keyCount] = verdicts.commands;
-            orderKeys[slot] = Deduplicator.blockHash(core.chainId(), decoder, decoder.kind().blockLength);
+            orderKeys[slot] = CommandHasher.blockHash(core.chainId(), decoder, Feature.DISTINCT_HASHES.isOn(featureLevel));
             keys[keyCount++] = orderKeys[slot];
         }
         return true;

@@ -5,7 +5,6 @@ import io.lockstep.core.ExchangeStateMachine;
 import io.lockstep.core.KnownIds;
 import io.lockstep.core.RecoveryPolicy;
 import io.lockstep.core.types.ExchangeLimits;
-import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
@@ -21,7 +20,6 @@ import io.lockstep.service.verdict.Verdict;
 import io.lockstep.service.verdict.VerdictLog;
 import io.lockstep.service.verdict.VerdictStore;
 import org.agrona.DirectBuffer;
-import org.agrona.UnsafeApi;
 
 /**
  * Makes commands idempotent: a duplicate gets the original's stored result, its verdict. A client resends a command
@@ -42,9 +40,6 @@ final class Deduplicator
         COPY
     }
 
-    static final long NO_HASH = 0;
-
-    private static final long KEY_SALT = 0x6B65_7973;
     /** An older request's verdict may have expired. The margin allows for a client's clock that is ahead. */
     private static final long RECENT_NS = VerdictStore.RETENTION_NS / 3;
     /** Cancels and amendments all have the id of their order or list here. */
@@ -61,13 +56,15 @@ final class Deduplicator
     private final VerdictStore verdicts;
     private final OptionsEnvelope options;
     private final QuoteIngress quotes;
+    private final CommandHasher own;
+    private final CommandHasher unfolded;
     private DeduplicationRule identity;
+    /** The form of the current command's hash. The command itself may raise the feature level. */
+    private boolean isFolded;
     private boolean isKeyed;
     private boolean hasOwnKey;
     private boolean isEvicted;
     private long requestKey;
-    private long ownKey;
-    private long ownDigest;
     private long ownRequestTimeNs;
 
     Deduplicator(
@@ -86,6 +83,8 @@ final class Deduplicator
         this.verdicts = verdicts;
         this.options = options;
         this.quotes = quotes;
+        own = new CommandHasher(command, core, options);
+        unfolded = new CommandHasher(command, core, options);
     }
 
     /** The current command's idempotency key. */
@@ -97,13 +96,14 @@ final class Deduplicator
     /**
      * Looks up the current command. The core's time must already be advanced.
      *
-     * @param knownHash its {@link #blockHash}, or {@link #NO_HASH} to compute that.
+     * @param knownHash its {@link CommandHasher#blockHash}, or {@link CommandHasher#NO_HASH} to compute that.
      */
     Identity identify(final CommandDecoder decoder, final DirectBuffer buffer, final long knownHash)
     {
         identity = decoder.kind().deduplication;
         command.verdict.clearResult();
         command.verdict.accountId = decoder.accountId();
+        isFolded = Feature.DISTINCT_HASHES.isOn(core.featureLevel());
         isKeyed = idempotencyKey.isPresent && Scope.NONE != identity.scope();
         // Money commands are also matched by their fields, because a caller may retry under another key.
         hasOwnKey = Feature.STORED_VERDICTS.isOn(core.featureLevel()) &&
@@ -111,7 +111,7 @@ final class Deduplicator
         isEvicted = false;
         if (isKeyed)
         {
-            requestKey = requestKey(secret(), idempotencyKey.high);
+            requestKey = CommandHasher.requestKey(core.chainId(), idempotencyKey.high);
             if (verdicts.requests.find(requestKey, idempotencyKey.low, first))
             {
                 return copy();
@@ -124,7 +124,7 @@ final class Deduplicator
             isEvicted = !identity.isMoney() && mayHaveLostKey();
         }
         final VerdictLog log = identity.isMoney() ? verdicts.moneyRejects : verdicts.commands;
-        if (hasOwnKey && log.find(ownKey, ownDigest, first))
+        if (hasOwnKey && findByFields(log, decoder, buffer))
         {
             return copy();
         }
@@ -177,12 +177,12 @@ final class Deduplicator
      */
     private void rememberCopyOfReject()
     {
-        if (hasOwnKey && !isRetryable(first.code) && !verdicts.moneyRejects.find(ownKey, ownDigest, scratch))
+        if (hasOwnKey && !isRetryable(first.code) && !verdicts.moneyRejects.find(own.key(), own.digest(), scratch))
         {
             command.verdict.code = first.code;
             command.verdict.value = first.value;
             stamp();
-            add(verdicts.moneyRejects, ownKey, ownDigest, ownRequestTimeNs);
+            add(verdicts.moneyRejects, own.key(), own.digest(), ownRequestTimeNs);
         }
     }
 
@@ -195,76 +195,29 @@ final class Deduplicator
     /** Computes the command's key and digest from its fields. Returns false if its fields do not identify it. */
     private boolean hashFields(final CommandDecoder decoder, final DirectBuffer buffer, final long knownHash)
     {
-        final Scope scope = identity.scope();
         final boolean hasTime = DeduplicationRule.ABSENT != identity.requestTimeOffset();
         ownRequestTimeNs = hasTime ? decoder.longAt(identity.requestTimeOffset()) : 0;
-        if (Scope.ADMINISTRATION != scope && ownRequestTimeNs <= 0)
+        if (Scope.ADMINISTRATION != identity.scope() && ownRequestTimeNs <= 0)
         {
             return false;
         }
-        final int length = Scope.QUOTES == scope ? decoder.bodyLength() : decoder.kind().blockLength;
-        long hash = NO_HASH == knownHash ? blockHash(secret(), decoder, length) : knownHash;
-        if (options.isPresent())
-        {
-            hash = options.mixGroup(stirBlock(hash, buffer, options.body(), options.blockLength()));
-        }
-        if (Scope.ADMINISTRATION == scope)
-        {
-            // The key identifies only the session and the correlation id, and the digest covers the fields. A different
-            // command with the same correlation id thus replaces the verdict, so clients may reuse correlation ids.
-            ownKey = stir(stir(secret(), command.session.id()), command.correlationId);
-            ownDigest = hash;
-        }
-        else
-        {
-            ownKey = Scope.CHANGE == scope || Scope.COMPLETION == scope ? stir(hash, command.correlationId) : hash;
-            ownDigest = decoder.accountId();
-        }
+        own.hash(decoder, buffer, knownHash, isFolded);
         return true;
     }
 
-    /** The key of a verdict that is stored under an idempotency key. */
-    static long requestKey(final long secret, final long keyHigh)
+    /** Finds the verdict of a command with the same fields, which may be older than the feature level. */
+    private boolean findByFields(final VerdictLog log, final CommandDecoder decoder, final DirectBuffer buffer)
     {
-        return stir(stir(secret, KEY_SALT), keyHigh);
-    }
-
-    /** The key of the verdict of an order without envelopes. Other commands' keys begin with it. */
-    static long blockHash(final long secret, final CommandDecoder decoder, final int length)
-    {
-        return stirBlock(stir(secret, decoder.templateId()), decoder.buffer(), decoder.body(), length);
-    }
-
-    /** Hashes a message's block, without the correlation id at its start. */
-    private static long stirBlock(final long seed, final DirectBuffer buffer, final int body, final int blockLength)
-    {
-        final int limit = body + blockLength;
-        long hash = seed;
-        int at = body + Long.BYTES;
-        buffer.boundsCheck(body, blockLength);
-        final byte[] array = buffer.byteArray();
-        final long address = buffer.addressOffset();
-        for (; at <= limit - Long.BYTES; at += Long.BYTES)
+        if (log.find(own.key(), own.digest(), first))
         {
-            hash = stir(hash, UnsafeApi.getLongUnaligned(array, address + at, false));
+            return true;
         }
-        for (; at < limit; at++)
+        if (!isFolded || !log.hasUnfoldedHashes())
         {
-            hash = stir(hash, UnsafeApi.getByte(array, address + at));
+            return false;
         }
-        return hash;
-    }
-
-    /** The hash seed. Traders do not know the chain id, so they cannot craft colliding keys. */
-    private long secret()
-    {
-        return core.chainId();
-    }
-
-    private static long stir(final long hash, final long value)
-    {
-        final long mixed = Hashing64.mix(hash, value);
-        return mixed ^ mixed >>> 32;
+        unfolded.hash(decoder, buffer, CommandHasher.NO_HASH, false);
+        return log.find(unfolded.key(), unfolded.digest(), first);
     }
 
     /** Whether a trader's command that has no verdict may still be the copy of an applied one. */
@@ -355,7 +308,7 @@ final class Deduplicator
             verdict.isNewOrder = Scope.ORDER == identity.scope() ||
                 (Scope.MOVE == identity.scope() && Feature.LATE_CHANGES.isOn(core.featureLevel()));
             verdict.isQuotes = Scope.QUOTES == identity.scope();
-            add(isMoneyReject ? verdicts.moneyRejects : verdicts.commands, ownKey, ownDigest, ownRequestTimeNs);
+            add(isMoneyReject ? verdicts.moneyRejects : verdicts.commands, own.key(), own.digest(), ownRequestTimeNs);
         }
     }
 
@@ -402,6 +355,7 @@ final class Deduplicator
         }
         command.verdict.key = key;
         command.verdict.digest = digest;
+        command.verdict.hasFoldedHash = isFolded;
         command.verdict.requestTimeNs = requestTimeNs;
         log.add(command.verdict);
     }

@@ -115,7 +115,7 @@ public final class IngressAdapter
         }
         else
         {
-            onCommand(session, logPosition, timestampNs, buffer, message, messageLength, Deduplicator.NO_HASH);
+            onCommand(session, logPosition, timestampNs, buffer, message, messageLength, CommandHasher.NO_HASH);
         }
         limiter.endEntry(messageLength);
         replies.flush();

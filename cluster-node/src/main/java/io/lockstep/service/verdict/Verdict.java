@@ -11,6 +11,7 @@ public final class Verdict
     private static final long DUPLICATE_BIT = 1L << 24;
     private static final long NEW_ORDER_BIT = 1L << 25;
     private static final long QUOTES_BIT = 1L << 26;
+    private static final long FOLDED_HASH_BIT = 1L << 27;
 
     /** The lookup key. A later verdict with the same key shadows an earlier one. */
     public long key;
@@ -38,6 +39,8 @@ public final class Verdict
     public boolean isNewOrder;
     /** Whether the command replaces quotes and is deduplicated by its own fields. */
     public boolean isQuotes;
+    /** Whether the verdict was stored at a feature level that identifies commands by the folded hash. */
+    public boolean hasFoldedHash;
 
     /** Resets the result to success, which holds unless the reply sets a reject code. */
     public void clearResult()
@@ -62,7 +65,7 @@ public final class Verdict
     {
         return code.code() | (null == orderStatus ? NO_STATUS : orderStatus.code()) << 8 | orderCount << 16 |
             (isDuplicate ? DUPLICATE_BIT : 0) | (isNewOrder ? NEW_ORDER_BIT : 0) | (isQuotes ? QUOTES_BIT : 0) |
-            (long)affectedOrders << 32;
+            (hasFoldedHash ? FOLDED_HASH_BIT : 0) | (long)affectedOrders << 32;
     }
 
     public void unpackResult(final long result)
@@ -73,6 +76,7 @@ public final class Verdict
         isDuplicate = 0 != (result & DUPLICATE_BIT);
         isNewOrder = 0 != (result & NEW_ORDER_BIT);
         isQuotes = 0 != (result & QUOTES_BIT);
+        hasFoldedHash = 0 != (result & FOLDED_HASH_BIT);
         affectedOrders = (int)(result >>> 32);
     }
 }

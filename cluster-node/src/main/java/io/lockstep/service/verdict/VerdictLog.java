@@ -23,9 +23,10 @@ public final class VerdictLog
     /** Null until {@link #allocate}. */
     private StoredVerdict records;
     private OffHeapMemory buckets;
-    /** Positions start at 1, so the 0 of an empty bucket reads as the end of a chain. */
+    /** Positions start at 1, so that 0 can stand for no verdict. */
     private long head;
     private long tail;
+    private long latestUnfoldedPosition;
     private long oldestClusterTimeNs = Long.MAX_VALUE;
     private long evictedRequestTimeNs = NEVER;
     private long evictedClusterTimeNs = NEVER;
@@ -59,6 +60,12 @@ public final class VerdictLog
         return oldestClusterTimeNs < nowNs - retentionNs;
     }
 
+    /** Whether any verdict lacks {@link Verdict#hasFoldedHash}. */
+    public boolean hasUnfoldedHashes()
+    {
+        return latestUnfoldedPosition >= head;
+    }
+
     /** Allocates the memory now, which takes milliseconds. Otherwise the first verdict does. */
     public void allocate()
     {
@@ -86,6 +93,10 @@ public final class VerdictLog
         final long previous = positionIn(entry);
         final int filter = previous < head ? 0 : (int)entry;
         records.at(tail).write(previous, verdict);
+        if (!verdict.hasFoldedHash)
+        {
+            latestUnfoldedPosition = tail;
+        }
         buckets.putLong(bucket, tail++ << Integer.SIZE | Integer.toUnsignedLong(filter | filterBits(verdict.key)));
         oldestClusterTimeNs = Math.min(oldestClusterTimeNs, verdict.clusterTimeNs);
     }
@@ -114,8 +125,8 @@ public final class VerdictLog
     }
 
     /**
-     * A bucket holds the lower half of a position, which stands for the latest such position. If the bucket is so old
-     * that this is wrong, it only leads to keys that do not match.
+     * A bucket holds the lower half of a position, which stands for the latest such position. For an empty or a very
+     * old bucket this may be wrong, but then it only leads to keys that do not match.
      */
     private long positionIn(final long entry)
     {
