@@ -164,7 +164,7 @@ final class ApprovalGate
     /** Whether the requester is a key that waits for its own approval. */
     boolean isRequesterUnapproved()
     {
-        return null != waitingKey(requester.name, requester.isApiKey);
+        return null != approvalAwaitedByRequester();
     }
 
     long requesterId()
@@ -177,14 +177,14 @@ final class ApprovalGate
         return PersonIds.of(key, true, state.featureLevel);
     }
 
-    /** Returns the approval that this person waits for as a key, or null. */
-    private Approval waitingKey(final Name name, final boolean isApiKey)
+    /**
+     * Returns the approval that the requester waits for as a key, or null. An approval from below feature level 9
+     * stands for all keys with the same person id, also after the level is raised.
+     */
+    private Approval approvalAwaitedByRequester()
     {
-        if (!comparesNames())
-        {
-            return approvals.ofKeyId(PersonIds.of(name, isApiKey, state.featureLevel));
-        }
-        return isApiKey ? approvals.ofKey(name) : null;
+        final Approval own = comparesNames() && requester.isApiKey ? approvals.ofKey(requester.name) : null;
+        return null == own ? approvals.ofKeyId(PersonIds.earlierFormOf(requester.name, requester.isApiKey)) : own;
     }
 
     private boolean comparesNames()
@@ -244,7 +244,7 @@ final class ApprovalGate
 
     void onKeyRevoked(final Name key)
     {
-        final Approval waiting = waitingKey(key, true);
+        final Approval waiting = comparesNames() ? approvals.ofKey(key) : approvals.ofKeyId(keyId(key));
         if (null != waiting)
         {
             end(waiting, ApprovalStatus.DECLINED);
@@ -254,7 +254,7 @@ final class ApprovalGate
     /** The requester. A key that is not approved yet counts as the person who issued it. */
     private long person()
     {
-        final Approval key = waitingKey(requester.name, requester.isApiKey);
+        final Approval key = approvalAwaitedByRequester();
         return null == key ? requesterId() : key.personId;
     }
 

@@ -19,10 +19,16 @@ final class PersonIds
         return ofHash(Feature.DISTINCT_HASHES.isOn(featureLevel) ? name.digest() : name.hash(), isApiKey);
     }
 
+    /** The id below feature level 9. */
+    static long earlierFormOf(final Name name, final boolean isApiKey)
+    {
+        return ofHash(name.hash(), isApiKey);
+    }
+
     /** Accepts both forms of an id, because an approval may be older than the feature level. */
     static boolean matches(final long personId, final Name name, final boolean isApiKey)
     {
-        return personId == ofHash(name.digest(), isApiKey) || personId == ofHash(name.hash(), isApiKey);
+        return personId == ofHash(name.digest(), isApiKey) || personId == earlierFormOf(name, isApiKey);
     }
 
     private static long ofHash(final long nameHash, final boolean isApiKey)

@@ -74,6 +74,18 @@ class SimilarNamesTest
         assertEquals(ApprovalStatus.APPLIED, exchange.lastApproval().status());
     }
 
+    /** At level 8 the twin's approval replaces the key's own, and stands for both. */
+    @Test
+    void shouldKeepAKeyWaitingBehindItsTwinWhenTheLevelIsRaised()
+    {
+        start(8);
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(NONE, exchange.send(exchange.node, exchange.service.setFeatureLevel(FeatureLevel.LATEST)));
+
+        assertEquals(SAME_PERSON, exchange.as(KEY, exchange.decide(request("alice"), true)));
+    }
+
     @Test
     void shouldKnowThePersonsOfOpenApprovalsAfterTheLevelWasRaised()
     {
