@@ -7,6 +7,7 @@ import io.lockstep.sbe.common.ClosureReason;
 import io.lockstep.sbe.event.BalanceChangedDecoder;
 import io.lockstep.settlement.export.EventReplayer;
 import io.lockstep.settlement.export.RecordedEvent;
+import io.lockstep.util.Digests;
 import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -307,7 +309,8 @@ final class RestoredHistory implements EventReplayer.Reader, AutoCloseable
 
     private static long movement(final long accountId, final String transferId)
     {
-        return accountId << Integer.SIZE ^ transferId.hashCode();
+        final byte[] text = (accountId + " " + transferId).getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.wrap(Digests.sha256().digest(text)).getLong();
     }
 
     long chainId()

@@ -1,5 +1,7 @@
 package io.lockstep.settlement.loss;
 
+import io.lockstep.client.event.EventType;
+import io.lockstep.client.event.EventView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,25 @@ class RestoredHistoryTest
                 new HistoryOutcome(quick.restoredEvents()).totals);
             assertEquals(1, full.firstReadSeq);
             assertEquals(quick.snapshots().get(0).last().eventSeq() + 1, quick.firstReadSeq);
+        }
+    }
+
+    @Test
+    void shouldTellAMovementFromOneWhoseIdHasTheSameHashCode() throws IOException
+    {
+        try (RestoreFixture restore = restore("similar", 1);
+            RestoredHistory history = restore.history())
+        {
+            final EventView view = new EventView();
+            final long eventSeq = restore.restoredEvents().stream()
+                .filter((event) -> EventType.BALANCE_CHANGED == view.wrap(event.buffer(), 0).type())
+                .filter((event) -> view.balance().transferId().length() > 1).findFirst().orElseThrow().eventSeq();
+            final String id = view.balance().transferId();
+            final String twin = "" + (char)(id.charAt(0) - 1) + (char)(id.charAt(1) + 31) + id.substring(2);
+            assertEquals(id.hashCode(), twin.hashCode());
+
+            assertTrue(history.isMovement(eventSeq, view.balance().accountId(), id));
+            assertFalse(history.isMovement(eventSeq, view.balance().accountId(), twin));
         }
     }
 
