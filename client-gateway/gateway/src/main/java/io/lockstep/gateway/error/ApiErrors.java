@@ -161,7 +161,7 @@ public final class ApiErrors
         return badRequest(
             -1022, "Signature for this request is not valid.",
             "signature: hex HMAC-SHA256, or base64 Ed25519 or RSA for a key of that kind, " +
-            "of the raw query without it, then the raw body");
+            "of the raw query without it, then the raw body; if it is that, the secret is wrong or was rotated");
     }
 
     /** The route signature is wrong, or the key requires one and got another kind of signature. */
@@ -170,7 +170,8 @@ public final class ApiErrors
         return badRequest(
             -1022, "Signature for this request is not valid.",
             "routeSignature: must sign lockstep-route, the method, the path and the raw query without it, each " +
-            "ended by a line feed, then the raw body; a key with requireRouteSignature takes no other signature");
+            "ended by a line feed, then the raw body; a key with requireRouteSignature takes no other signature; " +
+            "if it signs these, the secret is wrong or was rotated");
     }
 
     /** The request names an account that does not belong to the API key. */
