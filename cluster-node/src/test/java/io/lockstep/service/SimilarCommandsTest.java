@@ -4,6 +4,7 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.batch.BatchFormat;
 import io.lockstep.sbe.batch.BatchWriter;
 import io.lockstep.sbe.client.CommandBatchEncoder;
+import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.client.Packing;
 import io.lockstep.sbe.common.InstrumentStatus;
 import io.lockstep.sbe.common.Side;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Commands that share a request time and differ in a few bytes. Some have the same hash below feature level 9. */
@@ -60,6 +62,26 @@ class SimilarCommandsTest extends DeduplicatorFixture
         {
             final String id = Integer.toString(100_000 + i).replaceAll("1(.)(..)(..)", "desk-00$100$200$3");
             assertEquals("INVALID_QUANTITY", send(buy(id, 0, requestTimeNs)), id);
+        }
+    }
+
+    /** Whether a pair could collide depends on the low bits of the seed and of the running hash. */
+    @Test
+    void shouldTakeNoOrderForACopyOfOneWithOppositeSigns()
+    {
+        start(FeatureLevel.LATEST, 1 << 17);
+        final int words = NewOrderEncoder.BLOCK_LENGTH / Long.BYTES;
+        for (int i = 0; i < 64 * words * words; i++)
+        {
+            final byte[] order = buy("x" + i, 0, nowNs());
+            send(order);
+            final UnsafeBuffer changed = new UnsafeBuffer(order);
+            final int first = HEADER + Long.BYTES * Math.max(1, i % words);
+            final int second = HEADER + Long.BYTES * Math.max(1, i / words % words);
+            changed.putLong(first, changed.getLong(first) ^ ~1L);
+            changed.putLong(second, changed.getLong(second) ^ (first == second ? 0 : ~1L));
+
+            assertFalse(send(order).startsWith("copy"), "order " + i);
         }
     }
 

@@ -25,7 +25,7 @@ public final class Hashing64
     }
 
     /** Combines both halves of the 128-bit product. Unlike {@link #mix}, it needs operands that look random. */
-    public static long multiplyAndFold(final long left, final long right)
+    static long multiplyAndFold(final long left, final long right)
     {
         return Math.multiplyHigh(left, right) ^ left * right;
     }

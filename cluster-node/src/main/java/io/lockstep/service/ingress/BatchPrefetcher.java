@@ -108,7 +108,8 @@ final class BatchPrefetcher
         if (DeduplicationRule.Scope.ORDER == decoder.kind().deduplication.scope())
         {
             logs[keyCount] = verdicts.commands;
-            orderKeys[slot] = CommandHasher.blockHash(core.chainId(), decoder, Feature.DISTINCT_HASHES.isOn(featureLevel));
+            orderKeys[slot] =
+                CommandHasher.blockHash(core.chainId(), decoder, Feature.DISTINCT_HASHES.isOn(featureLevel));
             keys[keyCount++] = orderKeys[slot];
         }
         return true;

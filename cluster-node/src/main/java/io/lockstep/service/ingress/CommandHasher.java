@@ -117,9 +117,12 @@ final class CommandHasher
         return fold(secret, rest, hash);
     }
 
+    /** Combines both halves of a 128-bit product. It is unsigned, because two changes of sign would cancel out. */
     private static long fold(final long secret, final long word, final long hash)
     {
-        return Hashing64.multiplyAndFold(word ^ secret ^ LEFT_KEY, hash);
+        final long keyed = word ^ secret ^ LEFT_KEY;
+        final long high = Math.multiplyHigh(keyed, hash) + (keyed >> 63 & hash) + (hash >> 63 & keyed);
+        return high ^ keyed * hash;
     }
 
     /** As {@link #foldBlock}, below feature level 9. */
