@@ -7,6 +7,7 @@ import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
+import io.lockstep.feature.Feature;
 
 /** Handles the commands that store and revoke API keys, and those of their listen keys. */
 final class ApiKeyHandler
@@ -71,6 +72,41 @@ final class ApiKeyHandler
             gate.onKeyIssued(key.name, ApiKeyAction.RESTORE == action ? key.issuedBy : null);
         }
         return outcome;
+    }
+
+    /**
+     * Raises the feature level. Below level 9, one approval stands for all keys whose names have the same hash. Each of
+     * them gets its own, because the comparison of names would otherwise free it. The raise is BUSY if they do not fit.
+     */
+    CommandOutcome raiseFeatureLevel(final int featureLevel)
+    {
+        final boolean mayHaveTwins = state.approvals.keyCount() > 0 &&
+            Feature.DISTINCT_HASHES.isOn(featureLevel) && !Feature.DISTINCT_HASHES.isOn(state.featureLevel);
+        int waitingCount = state.approvals.keyCount();
+        for (int number = 1; mayHaveTwins && number <= keys.size(); number++)
+        {
+            waitingCount += waitsBehindTwin(number) ? 1 : 0;
+        }
+        if (mayHaveTwins && waitingCount > ExchangeLimits.MAX_UNAPPROVED_KEYS)
+        {
+            return outcome.reject(RejectCode.BUSY);
+        }
+        state.featureLevel(featureLevel);
+        for (int number = 1; mayHaveTwins && number <= keys.size(); number++)
+        {
+            if (waitsBehindTwin(number))
+            {
+                gate.separateFromTwin(stored.name);
+            }
+        }
+        return outcome;
+    }
+
+    /** Loads a staff key into {@link #stored}. */
+    private boolean waitsBehindTwin(final int number)
+    {
+        return 0 != (keys.permissions(number) & STAFF_PERMISSIONS) && !keys.read(number, stored).isRevoked() &&
+            gate.waitsBehindTwin(stored.name);
     }
 
     private static boolean isWellFormed(final ApiKeyState key)

@@ -92,6 +92,11 @@ final class ApiKeyTable
         return NONE != number && 0 == records.getInt(offsetOf(number) + SEALED_LENGTH);
     }
 
+    int permissions(final int number)
+    {
+        return records.getInt(offsetOf(number) + PERMISSIONS);
+    }
+
     ApiKeyState read(final int number, final ApiKeyState key)
     {
         final long record = offsetOf(number);

@@ -164,7 +164,7 @@ final class ApprovalGate
     /** Whether the requester is a key that waits for its own approval. */
     boolean isRequesterUnapproved()
     {
-        return null != approvalAwaitedByRequester();
+        return null != waitingKey(requester.name, requester.isApiKey);
     }
 
     long requesterId()
@@ -177,14 +177,14 @@ final class ApprovalGate
         return PersonIds.of(key, true, state.featureLevel);
     }
 
-    /**
-     * Returns the approval that the requester waits for as a key, or null. An approval from below feature level 9
-     * stands for all keys with the same person id, also after the level is raised.
-     */
-    private Approval approvalAwaitedByRequester()
+    /** Returns the approval that this person waits for as a key, or null. */
+    private Approval waitingKey(final Name name, final boolean isApiKey)
     {
-        final Approval own = comparesNames() && requester.isApiKey ? approvals.ofKey(requester.name) : null;
-        return null == own ? approvals.ofKeyId(PersonIds.earlierFormOf(requester.name, requester.isApiKey)) : own;
+        if (!comparesNames())
+        {
+            return approvals.ofKeyId(PersonIds.of(name, isApiKey, state.featureLevel));
+        }
+        return isApiKey ? approvals.ofKey(name) : null;
     }
 
     private boolean comparesNames()
@@ -214,14 +214,34 @@ final class ApprovalGate
         if (needsApproval(key))
         {
             onKeyRevoked(key);
-            request.clear(ApprovalKind.KEY, requester, requesterId()).keyPersonId = keyId(key);
-            for (int i = 0; i < Requester.REASON_WORDS; i++)
-            {
-                request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
-            }
+            request.clear(ApprovalKind.KEY, requester, requesterId());
+            nameKeyInRequest(key);
             final boolean isOwn = null == issuer || isStrict() && !state.recovery.isCorrection(requester);
             add(isOwn ? requesterId() : keyId(issuer));
         }
+    }
+
+    private void nameKeyInRequest(final Name key)
+    {
+        request.keyPersonId = keyId(key);
+        for (int i = 0; i < Requester.REASON_WORDS; i++)
+        {
+            request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
+        }
+    }
+
+    /** Whether a key waits only through the approval of its twin, another key whose name has the same hash. */
+    boolean waitsBehindTwin(final Name key)
+    {
+        return null == approvals.ofKey(key) && null != approvals.ofKeyId(PersonIds.earlierFormOf(key));
+    }
+
+    /** Gives a key that {@link #waitsBehindTwin} a copy of that approval. */
+    void separateFromTwin(final Name key)
+    {
+        request.set(approvals.ofKeyId(PersonIds.earlierFormOf(key)));
+        nameKeyInRequest(key);
+        add(request.personId);
     }
 
     /**
@@ -244,7 +264,7 @@ final class ApprovalGate
 
     void onKeyRevoked(final Name key)
     {
-        final Approval waiting = comparesNames() ? approvals.ofKey(key) : approvals.ofKeyId(keyId(key));
+        final Approval waiting = waitingKey(key, true);
         if (null != waiting)
         {
             end(waiting, ApprovalStatus.DECLINED);
@@ -254,7 +274,7 @@ final class ApprovalGate
     /** The requester. A key that is not approved yet counts as the person who issued it. */
     private long person()
     {
-        final Approval key = approvalAwaitedByRequester();
+        final Approval key = waitingKey(requester.name, requester.isApiKey);
         return null == key ? requesterId() : key.personId;
     }
 

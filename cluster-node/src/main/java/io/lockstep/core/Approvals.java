@@ -121,7 +121,7 @@ final class Approvals
         return null;
     }
 
-    /** As {@link #ofKey}, for approvals from the feature levels that match a key by its person id. */
+    /** As {@link #ofKey}, for the feature levels that match a key by its person id. */
     Approval ofKeyId(final long keyPersonId)
     {
         for (int i = 0; i < size; i++)

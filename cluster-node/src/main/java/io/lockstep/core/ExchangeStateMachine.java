@@ -194,8 +194,7 @@ public final class ExchangeStateMachine
         {
             return outcome.duplicate();
         }
-        state.featureLevel(featureLevel);
-        return outcome;
+        return apiKeys.raiseFeatureLevel(featureLevel);
     }
 
     /** Returns the enabled feature level; 0 allows only the commands of the first release. */

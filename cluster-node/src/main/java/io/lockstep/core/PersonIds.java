@@ -19,16 +19,16 @@ final class PersonIds
         return ofHash(Feature.DISTINCT_HASHES.isOn(featureLevel) ? name.digest() : name.hash(), isApiKey);
     }
 
-    /** The id below feature level 9. */
-    static long earlierFormOf(final Name name, final boolean isApiKey)
+    /** The id of an API key below feature level 9. */
+    static long earlierFormOf(final Name key)
     {
-        return ofHash(name.hash(), isApiKey);
+        return ofHash(key.hash(), true);
     }
 
     /** Accepts both forms of an id, because an approval may be older than the feature level. */
     static boolean matches(final long personId, final Name name, final boolean isApiKey)
     {
-        return personId == ofHash(name.digest(), isApiKey) || personId == earlierFormOf(name, isApiKey);
+        return personId == ofHash(name.digest(), isApiKey) || personId == ofHash(name.hash(), isApiKey);
     }
 
     private static long ofHash(final long nameHash, final boolean isApiKey)

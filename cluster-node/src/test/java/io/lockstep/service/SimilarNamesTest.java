@@ -1,10 +1,13 @@
 package io.lockstep.service;
 
+import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.ApprovalStatus;
+import io.lockstep.sbe.common.RejectCode;
 import org.junit.jupiter.api.Test;
 
 import static io.lockstep.sbe.common.RejectCode.APPROVAL_REQUIRED;
+import static io.lockstep.sbe.common.RejectCode.BUSY;
 import static io.lockstep.sbe.common.RejectCode.NONE;
 import static io.lockstep.sbe.common.RejectCode.SAME_PERSON;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,6 +32,11 @@ class SimilarNamesTest
     {
         assertEquals(APPROVAL_REQUIRED, exchange.as(name, exchange.adjust(500, "t")));
         return exchange.lastApproval().approvalId();
+    }
+
+    private RejectCode raise()
+    {
+        return exchange.send(exchange.node, exchange.service.setFeatureLevel(FeatureLevel.LATEST));
     }
 
     private void issueKeyAndRevokeItsTwin()
@@ -81,9 +89,34 @@ class SimilarNamesTest
         start(8);
         assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
         assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
-        assertEquals(NONE, exchange.send(exchange.node, exchange.service.setFeatureLevel(FeatureLevel.LATEST)));
+        assertEquals(NONE, raise());
+        final long keyApprovalId = exchange.lastApproval().approvalId();
+        exchange.restart();
 
-        assertEquals(SAME_PERSON, exchange.as(KEY, exchange.decide(request("alice"), true)));
+        assertEquals(SAME_PERSON, exchange.as(KEY, exchange.transfer(1, "a")));
+        assertEquals(NONE, exchange.as("alice", exchange.revokeKey(TWIN)));
+        final long id = request("alice");
+        assertEquals(SAME_PERSON, exchange.as(KEY, exchange.decide(id, true)));
+
+        assertEquals(SAME_PERSON, exchange.as("alice", exchange.decide(keyApprovalId, true)));
+        assertEquals(NONE, exchange.as("bob", exchange.decide(keyApprovalId, true)));
+        assertEquals(NONE, exchange.as(KEY, exchange.decide(id, true)));
+    }
+
+    @Test
+    void shouldStayAtLevelEightWhileATwinHasNoRoomToWait()
+    {
+        start(8);
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
+        for (int i = 1; i < ExchangeLimits.MAX_UNAPPROVED_KEYS; i++)
+        {
+            assertEquals(NONE, exchange.as("alice", exchange.putKey("k" + i, ADMIN, 0)));
+        }
+        assertEquals(BUSY, raise());
+
+        assertEquals(NONE, exchange.as("alice", exchange.revokeKey("k1")));
+        assertEquals(NONE, raise());
     }
 
     @Test
@@ -92,7 +125,7 @@ class SimilarNamesTest
         start(8);
         assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
         final long id = request("alice");
-        assertEquals(NONE, exchange.send(exchange.node, exchange.service.setFeatureLevel(FeatureLevel.LATEST)));
+        assertEquals(NONE, raise());
         exchange.restart();
 
         assertEquals(SAME_PERSON, exchange.as("alice", exchange.decide(id, true)));
