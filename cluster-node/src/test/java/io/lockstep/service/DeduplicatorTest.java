@@ -375,13 +375,15 @@ class DeduplicatorTest extends DeduplicatorFixture
     }
 
     /** Snapshots hold the keys. With another hash, a copy would be applied again after an upgrade. */
-    @Test
-    void shouldStoreAVerdictUnderTheKeyThatRelease060Did()
+    @ParameterizedTest
+    @CsvSource({"7, 7826394555513362581", "8, 7826394555513362581", "9, -7132846191417927978"})
+    void shouldStoreAVerdictUnderTheKeyThatItsLevelWasReleasedWith(final int featureLevel, final long key)
     {
+        service = new ServiceFixture(new VerdictStore(CAPACITY)).atLevel(featureLevel).startEmpty().setUp();
         service.buffer.setMemory(0, service.buffer.capacity(), (byte)0);
         service.send(service.deposit(BUYER, 1, 0, "x"));
 
-        assertEquals(7826394555513362581L, service.command.verdict.key);
+        assertEquals(key, service.command.verdict.key);
     }
 
     @ParameterizedTest
