@@ -17,6 +17,9 @@ import io.lockstep.core.types.Invariants;
  * <p>
  * A bucket also has a Bloom filter of its chain, because each step along a chain is a cache miss. An expired key leaves
  * its bits set. The false positive that follows walks the whole chain, and rebuilds the filter.
+ * <p>
+ * Each access to the large index misses the cache and the TLB. So new keys go to a small index while the log is short,
+ * and a lookup reads each index that still has keys. No key ever moves between them.
  */
 public final class TradedIdLog
 {
@@ -45,22 +48,20 @@ public final class TradedIdLog
      * five times as many entries.
      */
     private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 2);
+    private static final int SMALL_BUCKETS = Math.max(1, BUCKETS / 16);
     /** Keys are listed in the queue and the index in batches of this size, so that their cache misses overlap. */
     private static final int BATCH = 32;
 
     private final OffHeapMemory pages = new OffHeapMemory(PAGE_LENGTH);
-    /**
-     * The buckets need no clearing. A stale position is harmless: it is outside the queue, or leads to keys that do
-     * not match.
-     */
-    private final OffHeapMemory buckets = new OffHeapMemory((long)BUCKETS * Bucket.LENGTH);
     private final Entry entry = new Entry(pages);
-    private final Bucket bucket = new Bucket(buckets);
+    private final Index smallIndex = new Index(SMALL_BUCKETS);
+    private final Index largeIndex = new Index(BUCKETS);
+    private final int smallIndexKeys;
     private final int[] pageTable = new int[MAX_PAGES];
     private final int[] freePages = new int[MAX_PAGES];
     private final int[] countsBySecond = new int[SECOND_MASK + 1];
     private final long[] unlistedKeys = new long[BATCH];
-    private final int[] unlistedBuckets = new int[BATCH];
+    private final int[] unlistedHashes = new int[BATCH];
     private int pageCount;
     private int freePageCount;
     private int unlistedCount;
@@ -80,6 +81,17 @@ public final class TradedIdLog
         void accept(long second, long[] keys, int count);
     }
 
+    public TradedIdLog()
+    {
+        this(2 * SMALL_BUCKETS);
+    }
+
+    /** @param smallIndexKeys the size of the log from which new keys go to the large index. */
+    TradedIdLog(final int smallIndexKeys)
+    {
+        this.smallIndexKeys = smallIndexKeys;
+    }
+
     private static int ceilingPowerOfTwo(final int value)
     {
         return Integer.highestOneBit(2 * value - 1);
@@ -92,13 +104,14 @@ public final class TradedIdLog
     }
 
     /**
-     * Commits the memory of the index and of the first pages. This avoids page faults at up to 15,000 traded orders a
+     * Commits the memory of the indexes and of the first pages. This avoids page faults at up to 15,000 traded orders a
      * second. The log must be empty.
      */
     public void preTouch()
     {
         Invariants.require(0 == size(), "the log is cleared only before its first key");
-        buckets.clear();
+        smallIndex.clear();
+        largeIndex.clear();
         pages.ensure(PRE_TOUCHED_LENGTH);
         pages.clear();
     }
@@ -206,7 +219,7 @@ public final class TradedIdLog
         countsBySecond[(int)evictedSecond & SECOND_MASK]++;
         unlistedFilter |= unlistedBit(key);
         unlistedKeys[unlistedCount] = key;
-        unlistedBuckets[unlistedCount] = bucket(key);
+        unlistedHashes[unlistedCount] = (int)(key >>> Integer.SIZE);
         if (BATCH == ++unlistedCount)
         {
             listLatest();
@@ -226,38 +239,50 @@ public final class TradedIdLog
 
     private void listLatest()
     {
-        buckets.prefetch(unlistedBuckets, unlistedCount, Bucket.LENGTH);
+        final Index index = tail - head < smallIndexKeys ? smallIndex : largeIndex;
+        index.prefetch(unlistedHashes, unlistedCount);
         for (int i = 0; i < unlistedCount; i++)
         {
-            list(unlistedKeys[i]);
+            list(index, unlistedKeys[i]);
         }
         unlistedCount = 0;
         unlistedFilter = 0;
     }
 
-    private void list(final long key)
+    private void list(final Index index, final long key)
     {
         if (0 == (tail & PAGE_KEYS - 1))
         {
             pageTable[pageSlot(tail)] = newPage();
         }
 
-        final int latest = bucket.of(key).latest();
+        final int latest = index.atBucketOf(key).latest();
         // The filter of an expired chain is dropped. A branch on that would often be mispredicted.
         final int hasChainMask = (int)(Integer.toUnsignedLong(latest - head) - (tail - head) >> Long.SIZE - 1);
-        final int filter = bucket.filter() & hasChainMask;
+        final int filter = index.filter() & hasChainMask;
         // A maker may reuse one id for every order. To keep the chain short, the new key replaces an equal key at the
         // head of the chain, which would expire earlier anyway.
         final int previous = mayHave(filter, key) && entryAt(latest).key() == key ? entry.previous() : latest;
         entryAt(tail).set(key, previous);
-        bucket.set(tail++, filter | filterBits(key));
+        index.add(tail++, filter | filterBits(key));
     }
 
     /** @param mayReuseId whether the command may use the id of an order that its owner has cancelled. */
     boolean contains(final long idHash, final boolean mayReuseId)
     {
         return (0 != (unlistedFilter & unlistedBit(idHash)) && batchContains(idHash, mayReuseId)) ||
-            (mayHave(bucket.of(idHash).filter(), idHash) && chainContains(idHash, mayReuseId));
+            indexContains(smallIndex, idHash, mayReuseId) || indexContains(largeIndex, idHash, mayReuseId);
+    }
+
+    private boolean indexContains(final Index index, final long idHash, final boolean mayReuseId)
+    {
+        return hasKeys(index) && mayHave(index.atBucketOf(idHash).filter(), idHash) &&
+            chainContains(index, idHash, mayReuseId);
+    }
+
+    private boolean hasKeys(final Index index)
+    {
+        return Integer.compareUnsigned(index.newestPosition - head, tail - head) < 0;
     }
 
     private boolean batchContains(final long idHash, final boolean mayReuseId)
@@ -272,12 +297,12 @@ public final class TradedIdLog
         return false;
     }
 
-    /** Walks the chain of the current bucket. */
-    private boolean chainContains(final long idHash, final boolean mayReuseId)
+    /** Walks the chain of the index's current bucket. */
+    private boolean chainContains(final Index index, final long idHash, final boolean mayReuseId)
     {
         int filter = 0;
         int later = tail;
-        int position = bucket.latest();
+        int position = index.latest();
         while (Integer.compareUnsigned(position - head, later - head) < 0)
         {
             chainStepCount++;
@@ -290,7 +315,7 @@ public final class TradedIdLog
             later = position;
             position = entry.previous();
         }
-        bucket.set(bucket.latest(), filter);
+        index.filter(filter);
         return false;
     }
 
@@ -308,9 +333,13 @@ public final class TradedIdLog
     /** Prefetches the buckets of ids, given the upper halves of their hashes. */
     void prefetch(final int[] idHashes, final int count)
     {
-        if (head != tail)
+        if (hasKeys(smallIndex))
         {
-            buckets.prefetch(idHashes, count, Bucket.LENGTH);
+            smallIndex.prefetch(idHashes, count);
+        }
+        if (hasKeys(largeIndex))
+        {
+            largeIndex.prefetch(idHashes, count);
         }
     }
 
@@ -331,11 +360,6 @@ public final class TradedIdLog
                 consumer.accept(evicted, keys, count);
             }
         }
-    }
-
-    private static int bucket(final long key)
-    {
-        return (int)(key >>> Integer.SIZE) & BUCKETS - 1;
     }
 
     /** Four of 32 bits. They depend neither on the key's flag nor on its bucket. */
@@ -398,20 +422,38 @@ public final class TradedIdLog
         }
     }
 
-    /** The position of a chain's latest key, and the chain's Bloom filter. */
-    private static final class Bucket extends OffHeapRecord
+    /**
+     * A flyweight over a table of buckets. Each holds the position of a chain's latest key, and the chain's Bloom
+     * filter. The buckets need no clearing, because a stale position is outside the queue, or leads to other keys.
+     */
+    private static final class Index extends OffHeapRecord
     {
         private static final int FILTER = Integer.BYTES;
         private static final int LENGTH = FILTER + Integer.BYTES;
 
-        Bucket(final OffHeapMemory memory)
+        private final int bucketMask;
+        private int newestPosition;
+
+        Index(final int bucketCount)
         {
-            super(memory, LENGTH);
+            super(new OffHeapMemory((long)bucketCount * LENGTH), LENGTH);
+            bucketMask = bucketCount - 1;
         }
 
-        Bucket of(final long key)
+        void clear()
         {
-            moveTo((long)bucket(key) * LENGTH);
+            memory.clear();
+        }
+
+        /** @param hashes the upper halves of keys. */
+        void prefetch(final int[] hashes, final int count)
+        {
+            memory.prefetch(hashes, count, LENGTH);
+        }
+
+        Index atBucketOf(final long key)
+        {
+            moveTo((long)((int)(key >>> Integer.SIZE) & bucketMask) * LENGTH);
             return this;
         }
 
@@ -425,10 +467,16 @@ public final class TradedIdLog
             return getInt(FILTER);
         }
 
-        void set(final int latest, final int filter)
+        void filter(final int filter)
         {
-            putInt(0, latest);
             putInt(FILTER, filter);
+        }
+
+        void add(final int position, final int filter)
+        {
+            putInt(0, position);
+            filter(filter);
+            newestPosition = position;
         }
     }
 }

@@ -4,6 +4,8 @@ import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.InvariantViolation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,15 +24,18 @@ class TradedIdLogTest
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETENTION_S = ExchangeLimits.TRADED_ID_MEMORY_NS / SECOND_NS;
 
-    private final TradedIdLog log = new TradedIdLog();
+    private TradedIdLog log = new TradedIdLog();
 
     private record Entry(long second, long key)
     {
     }
 
-    @Test
-    void shouldKnowExactlyTheKeysOfTheLastThreeMinutes()
+    /** With the middle limit, the keys keep changing between the two indexes. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10_000, Integer.MAX_VALUE})
+    void shouldKnowExactlyTheKeysOfTheLastThreeMinutes(final int smallIndexKeys)
     {
+        log = new TradedIdLog(smallIndexKeys);
         final long seed = Long.getLong("lockstep.seed", 1);
         System.out.println("TradedIdLogTest -Dlockstep.seed=" + seed);
         final Random random = new Random(seed);
@@ -149,6 +154,7 @@ class TradedIdLogTest
     @Test
     void shouldSeldomReadAnEntryForANewIdWhenItStaysNearItsCapacity()
     {
+        log = new TradedIdLog(0);
         final long sampledBuckets = ~(0xFFL << Integer.SIZE);
         final int keysPerSecond = (int)(ExchangeLimits.MAX_TRADED_IDS / (RETENTION_S + 1) / 256);
         final long lookupCount = 10 * RETENTION_S * keysPerSecond;
