@@ -7,7 +7,6 @@ import io.lockstep.core.types.ListenKeyAction;
 import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
-import io.lockstep.feature.Feature;
 
 /** Handles the commands that store and revoke API keys, and those of their listen keys. */
 final class ApiKeyHandler
@@ -75,38 +74,33 @@ final class ApiKeyHandler
     }
 
     /**
-     * Raises the feature level. Below level 9, one approval stands for all keys whose names have the same hash. Each of
-     * them gets its own, because the comparison of names would otherwise free it. The raise is BUSY if they do not fit.
+     * Below feature level 9, twins count as one person: they are keys whose names have the same hash. The comparison of
+     * names would turn two kinds of staff key into a second person whom nobody has approved. They cannot wait for an
+     * approval instead, because the state does not tell who knows their secrets.
      */
-    CommandOutcome raiseFeatureLevel(final int featureLevel)
+    void revokeUnapprovedTwins()
     {
-        final boolean mayHaveTwins = state.approvals.keyCount() > 0 &&
-            Feature.DISTINCT_HASHES.isOn(featureLevel) && !Feature.DISTINCT_HASHES.isOn(state.featureLevel);
-        int waitingCount = state.approvals.keyCount();
-        for (int number = 1; mayHaveTwins && number <= keys.size(); number++)
+        for (int number = 1; number <= keys.size(); number++)
         {
-            waitingCount += waitsBehindTwin(number) ? 1 : 0;
-        }
-        if (mayHaveTwins && waitingCount > ExchangeLimits.MAX_UNAPPROVED_KEYS)
-        {
-            return outcome.reject(RejectCode.BUSY);
-        }
-        state.featureLevel(featureLevel);
-        for (int number = 1; mayHaveTwins && number <= keys.size(); number++)
-        {
-            if (waitsBehindTwin(number))
+            if (loadStaffKey(number) && gate.waitsBehindTwin(stored.name))
             {
-                gate.separateFromTwin(stored.name);
+                revokeStored(number);
             }
         }
-        return outcome;
+        // These come second, because their revocation ends the approvals that the first loop looks for.
+        for (int number = 1; number <= keys.size(); number++)
+        {
+            if (loadStaffKey(number) && gate.isIssuedByTwin(stored.name, stored.issuedBy))
+            {
+                revokeStored(number);
+            }
+        }
     }
 
-    /** Loads a staff key into {@link #stored}. */
-    private boolean waitsBehindTwin(final int number)
+    /** Reads a key into {@link #stored}, and returns true, if it is a valid key of staff. */
+    private boolean loadStaffKey(final int number)
     {
-        return 0 != (keys.permissions(number) & STAFF_PERMISSIONS) && !keys.read(number, stored).isRevoked() &&
-            gate.waitsBehindTwin(stored.name);
+        return 0 != (keys.permissions(number) & STAFF_PERMISSIONS) && !keys.read(number, stored).isRevoked();
     }
 
     private static boolean isWellFormed(final ApiKeyState key)
@@ -190,7 +184,12 @@ final class ApiKeyHandler
         {
             return reject(RejectCode.BUSY, ApiKeyState.NO_ACCOUNT);
         }
+        revokeStored(number);
+        return outcome;
+    }
 
+    private void revokeStored(final int number)
+    {
         stored.sealedLength = 0;
         stored.listenExpireTimeNs = 0;
         store(number);
@@ -200,7 +199,6 @@ final class ApiKeyHandler
         {
             gate.onSecretWithdrawn(stored.name);
         }
-        return outcome;
     }
 
     /** A reject emits no event, because it is a client's everyday mistake and concerns neither money nor orders. */

@@ -214,19 +214,13 @@ final class ApprovalGate
         if (needsApproval(key))
         {
             onKeyRevoked(key);
-            request.clear(ApprovalKind.KEY, requester, requesterId());
-            nameKeyInRequest(key);
+            request.clear(ApprovalKind.KEY, requester, requesterId()).keyPersonId = keyId(key);
+            for (int i = 0; i < Requester.REASON_WORDS; i++)
+            {
+                request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
+            }
             final boolean isOwn = null == issuer || isStrict() && !state.recovery.isCorrection(requester);
             add(isOwn ? requesterId() : keyId(issuer));
-        }
-    }
-
-    private void nameKeyInRequest(final Name key)
-    {
-        request.keyPersonId = keyId(key);
-        for (int i = 0; i < Requester.REASON_WORDS; i++)
-        {
-            request.reason[i] = i < Name.WORDS ? key.word(i) : 0;
         }
     }
 
@@ -236,12 +230,11 @@ final class ApprovalGate
         return null == approvals.ofKey(key) && null != approvals.ofKeyId(PersonIds.earlierFormOf(key));
     }
 
-    /** Gives a key that {@link #waitsBehindTwin} a copy of that approval. */
-    void separateFromTwin(final Name key)
+    /** Whether a key escaped its approval, because its issue by a twin counted as a key that rotates itself. */
+    boolean isIssuedByTwin(final Name key, final Name issuer)
     {
-        request.set(approvals.ofKeyId(PersonIds.earlierFormOf(key)));
-        nameKeyInRequest(key);
-        add(request.personId);
+        return approvals.hasRules() && !key.equals(issuer) &&
+            PersonIds.earlierFormOf(key) == PersonIds.earlierFormOf(issuer);
     }
 
     /**

@@ -35,7 +35,6 @@ import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
 import io.lockstep.core.ubs.UBSCore;
-import io.lockstep.feature.Feature;
 
 import static io.lockstep.core.types.Quantities.NULL_VALUE;
 
@@ -69,6 +68,7 @@ public final class ExchangeStateMachine
     private final MoneyCommandHandler money;
     private final AdminCommandHandler administration;
     private final ApiKeyHandler apiKeys;
+    private final FeatureLevelHandler levels;
     private final Requester requester = new Requester();
     private final CreationHandler creations;
     private final SiteHandler site;
@@ -93,6 +93,7 @@ public final class ExchangeStateMachine
         instruments = new InstrumentStatusHandler(state, engine, bulkCancels, events, outcome);
         final ApprovalGate gate = new ApprovalGate(state, requester, events);
         apiKeys = new ApiKeyHandler(state, gate, events, outcome);
+        levels = new FeatureLevelHandler(state, apiKeys, outcome);
         money = new MoneyCommandHandler(state, requester, gate, events, outcome);
         creations = new CreationHandler(state, events, outcome);
         site = new SiteHandler(state, requester, gate, events, outcome);
@@ -182,19 +183,13 @@ public final class ExchangeStateMachine
      */
     public CommandOutcome setFeatureLevel(final int featureLevel)
     {
-        if (!beginChange())
-        {
-            return outcome;
-        }
-        if (featureLevel < (Feature.INCLUDED_LEVELS.isOn(state.featureLevel) ? 0 : state.featureLevel))
-        {
-            return outcome.reject(RejectCode.INVALID_REFERENCE_DATA);
-        }
-        if (featureLevel <= state.featureLevel)
-        {
-            return outcome.duplicate();
-        }
-        return apiKeys.raiseFeatureLevel(featureLevel);
+        return beginChange() ? levels.set(featureLevel) : outcome;
+    }
+
+    /** Completes {@link #setFeatureLevel}. It is a separate step, because its events follow the record of the raise. */
+    public void migrateFrom(final int earlierLevel)
+    {
+        levels.migrateFrom(earlierLevel);
     }
 
     /** Returns the enabled feature level; 0 allows only the commands of the first release. */

@@ -32,6 +32,7 @@ import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.MessageHeaderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.event.ApprovalChangedDecoder;
+import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.service.events.RecordedTail;
 import io.lockstep.service.session.ConnectedSession;
@@ -300,6 +301,13 @@ final class ControlFixture
     {
         final List<ApprovalDecoder> all = approvalEvents();
         return all.get(all.size() - 1);
+    }
+
+    CommandAttributedDecoder lastAttribution()
+    {
+        final List<DirectBuffer> all = events(CommandAttributedDecoder.TEMPLATE_ID);
+        final DirectBuffer last = all.get(all.size() - 1);
+        return new CommandAttributedDecoder().wrapAndApplyHeader(last, 0, new MessageHeaderDecoder());
     }
 
     /** Replaces the service by one that has loaded its snapshot. */

@@ -1,15 +1,20 @@
 package io.lockstep.service;
 
-import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.ApprovalStatus;
+import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.event.ApiKeyChangedDecoder;
+import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+
 import static io.lockstep.sbe.common.RejectCode.APPROVAL_REQUIRED;
-import static io.lockstep.sbe.common.RejectCode.BUSY;
 import static io.lockstep.sbe.common.RejectCode.NONE;
 import static io.lockstep.sbe.common.RejectCode.SAME_PERSON;
+import static io.lockstep.sbe.common.RejectCode.UNKNOWN_API_KEY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Approvals between two keys whose names have the same hash below feature level 9. */
@@ -20,6 +25,7 @@ class SimilarNamesTest
     private static final int TRADE = 2;
     private static final int ADMIN = 8;
 
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private ControlFixture exchange;
 
     private void start(final int featureLevel)
@@ -37,6 +43,19 @@ class SimilarNamesTest
     private RejectCode raise()
     {
         return exchange.send(exchange.node, exchange.service.setFeatureLevel(FeatureLevel.LATEST));
+    }
+
+    private long lastKeyVersion()
+    {
+        final List<DirectBuffer> changes = exchange.events(ApiKeyChangedDecoder.TEMPLATE_ID);
+        return new ApiKeyChangedDecoder().wrapAndApplyHeader(changes.get(changes.size() - 1), 0, header).keyVersion();
+    }
+
+    private List<String> revokedKeys()
+    {
+        return exchange.events(ApiKeyRevokedDecoder.TEMPLATE_ID).stream()
+            .map((event) -> new ApiKeyRevokedDecoder().wrapAndApplyHeader(event, 0, header).name())
+            .toList();
     }
 
     private void issueKeyAndRevokeItsTwin()
@@ -82,41 +101,95 @@ class SimilarNamesTest
         assertEquals(ApprovalStatus.APPLIED, exchange.lastApproval().status());
     }
 
-    /** At level 8 the twin's approval replaces the key's own, and stands for both. */
+    /** At level 8 the twin's approval replaces the key's own, which loses who has issued the key. */
     @Test
-    void shouldKeepAKeyWaitingBehindItsTwinWhenTheLevelIsRaised()
+    void shouldRevokeAKeyThatWaitsBehindItsTwinWhenTheLevelIsRaised()
     {
         start(8);
         assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
-        assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("bob", exchange.putKey(TWIN, ADMIN, 0)));
+        final long twinApprovalId = exchange.lastApproval().approvalId();
         assertEquals(NONE, raise());
-        final long keyApprovalId = exchange.lastApproval().approvalId();
+        assertEquals(List.of(KEY), revokedKeys());
         exchange.restart();
 
-        assertEquals(SAME_PERSON, exchange.as(KEY, exchange.transfer(1, "a")));
-        assertEquals(NONE, exchange.as("alice", exchange.revokeKey(TWIN)));
-        final long id = request("alice");
-        assertEquals(SAME_PERSON, exchange.as(KEY, exchange.decide(id, true)));
+        assertEquals(UNKNOWN_API_KEY, exchange.as(KEY, exchange.transfer(1, "a")));
+        assertEquals(SAME_PERSON, exchange.as(TWIN, exchange.transfer(1, "b")));
+        assertEquals(NONE, exchange.as("alice", exchange.decide(twinApprovalId, true)));
+        assertEquals(NONE, exchange.as(TWIN, exchange.transfer(1, "c")));
+    }
 
-        assertEquals(SAME_PERSON, exchange.as("alice", exchange.decide(keyApprovalId, true)));
-        assertEquals(NONE, exchange.as("bob", exchange.decide(keyApprovalId, true)));
-        assertEquals(NONE, exchange.as(KEY, exchange.decide(id, true)));
+    /** At level 8 this counts as a key that rotates itself, so it needs no approval. */
+    @Test
+    void shouldRevokeAKeyThatItsTwinHasIssuedWhenTheLevelIsRaised()
+    {
+        start(8);
+        assertEquals(NONE, exchange.as(KEY, exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(TWIN), revokedKeys());
+        assertEquals(UNKNOWN_API_KEY, exchange.as(TWIN, exchange.decide(request(KEY), true)));
+    }
+
+    /** The revocation of the first key ends the approval that the second waits behind. */
+    @Test
+    void shouldRevokeBothKeysIfAWaitingKeyHasRotatedItsTwin()
+    {
+        start(8);
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
+        final long firstVersion = lastKeyVersion();
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, firstVersion)));
+        assertEquals(NONE, exchange.as(TWIN, exchange.putKey(KEY, ADMIN, lastKeyVersion())));
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(TWIN, KEY), revokedKeys());
     }
 
     @Test
-    void shouldStayAtLevelEightWhileATwinHasNoRoomToWait()
+    void shouldKeepTheKeysThatTheRaiseDoesNotTurnIntoSecondPersons()
+    {
+        exchange = new ControlFixture(8);
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("own", exchange.putKey("own", ADMIN, 0)));
+        assertEquals(NONE, exchange.as("alice", exchange.rule(100, 1_000)));
+        assertEquals(NONE, exchange.as(KEY, exchange.putKey(TWIN, TRADE, 0)));
+        assertEquals(NONE, exchange.as("alice", exchange.putKey("waiting", ADMIN, 0)));
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(), revokedKeys());
+    }
+
+    @Test
+    void shouldKeepTwinsWhereNoRuleAsksForASecondPerson()
+    {
+        exchange = new ControlFixture(8);
+        assertEquals(NONE, exchange.as(KEY, exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(), revokedKeys());
+    }
+
+    @Test
+    void shouldKeepTwinsOfLevelNineWhenTheRaiseIsRepeated()
+    {
+        start(FeatureLevel.LATEST);
+        assertEquals(NONE, exchange.as(KEY, exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(), revokedKeys());
+    }
+
+    @Test
+    void shouldRecordAnAttributedRaiseThatRevokesAKey()
     {
         start(8);
         assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
         assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
-        for (int i = 1; i < ExchangeLimits.MAX_UNAPPROVED_KEYS; i++)
-        {
-            assertEquals(NONE, exchange.as("alice", exchange.putKey("k" + i, ADMIN, 0)));
-        }
-        assertEquals(BUSY, raise());
+        assertEquals(NONE, exchange.as("bob", exchange.service.setFeatureLevel(9)));
 
-        assertEquals(NONE, exchange.as("alice", exchange.revokeKey("k1")));
-        assertEquals(NONE, raise());
+        assertEquals(9, exchange.lastAttribution().featureLevel());
+        assertEquals(List.of(KEY), revokedKeys());
     }
 
     @Test

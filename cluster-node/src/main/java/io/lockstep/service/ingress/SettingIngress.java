@@ -70,11 +70,13 @@ final class SettingIngress
 
     CommandOutcome setFeatureLevel(final SetFeatureLevelDecoder message)
     {
+        final int earlierLevel = core.featureLevel();
         final CommandOutcome outcome = core.setFeatureLevel(AdminFields.knownLevel(message.featureLevel()));
         if (isRecorded(outcome))
         {
             attribution.setting(Quantities.NULL_VALUE).featureLevel(core.featureLevel());
         }
+        core.migrateFrom(earlierLevel);
         return outcome;
     }
 
