@@ -67,9 +67,9 @@ public final class TradedIdLog
     private int unlistedCount;
     /** A Bloom filter of the batch. With it a lookup seldom reads the batch, and never has to list it early. */
     private long unlistedFilter;
-    /** Positions wrap around, so only their differences are compared. Fresh buckets hold 0, which precedes the head. */
-    private int head = PAGE_KEYS;
-    private int tail = PAGE_KEYS;
+    /** Positions wrap around, so only their differences are compared. */
+    private int head;
+    private int tail;
     private int restoredCount;
     private long second;
     private long secondStartNs;
@@ -83,13 +83,19 @@ public final class TradedIdLog
 
     public TradedIdLog()
     {
-        this(2 * SMALL_BUCKETS);
+        // Fresh buckets hold position 0, which thus precedes the head.
+        this(2 * SMALL_BUCKETS, 1);
     }
 
-    /** @param smallIndexKeys the size of the log from which new keys go to the large index. */
-    TradedIdLog(final int smallIndexKeys)
+    /**
+     * @param smallIndexKeys the size of the log from which new keys go to the large index.
+     * @param firstPage the first position, counted in pages.
+     */
+    TradedIdLog(final int smallIndexKeys, final int firstPage)
     {
         this.smallIndexKeys = smallIndexKeys;
+        head = firstPage << PAGE_SHIFT;
+        tail = head;
     }
 
     private static int ceilingPowerOfTwo(final int value)

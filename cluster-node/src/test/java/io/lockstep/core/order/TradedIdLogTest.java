@@ -5,7 +5,7 @@ import io.lockstep.core.types.Hashing64;
 import io.lockstep.core.types.InvariantViolation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,12 +30,15 @@ class TradedIdLogTest
     {
     }
 
-    /** With the middle limit, the keys keep changing between the two indexes. */
+    /**
+     * With a limit of 10,000, the keys keep changing between the two indexes. In the last two rows, the positions pass
+     * 2^31 and 2^32.
+     */
     @ParameterizedTest
-    @ValueSource(ints = {0, 10_000, Integer.MAX_VALUE})
-    void shouldKnowExactlyTheKeysOfTheLastThreeMinutes(final int smallIndexKeys)
+    @CsvSource({"0, 1", "10000, 1", "2147483647, 1", "10000, 524280", "10000, -8"})
+    void shouldKnowExactlyTheKeysOfTheLastThreeMinutes(final int smallIndexKeys, final int firstPage)
     {
-        log = new TradedIdLog(smallIndexKeys);
+        log = new TradedIdLog(smallIndexKeys, firstPage);
         final long seed = Long.getLong("lockstep.seed", 1);
         System.out.println("TradedIdLogTest -Dlockstep.seed=" + seed);
         final Random random = new Random(seed);
@@ -154,7 +157,7 @@ class TradedIdLogTest
     @Test
     void shouldSeldomReadAnEntryForANewIdWhenItStaysNearItsCapacity()
     {
-        log = new TradedIdLog(0);
+        log = new TradedIdLog(0, 1);
         final long sampledBuckets = ~(0xFFL << Integer.SIZE);
         final int keysPerSecond = (int)(ExchangeLimits.MAX_TRADED_IDS / (RETENTION_S + 1) / 256);
         final long lookupCount = 10 * RETENTION_S * keysPerSecond;
