@@ -115,7 +115,7 @@ public final class RecoveryPolicy
     }
 
     /** Whether a command may come from an API key whose revocation a restore has lost. */
-    boolean isDistrusted(final Requester requester)
+    public boolean isDistrusted(final Requester requester)
     {
         return phase().isClosedForRestore && requester.isGateway;
     }

@@ -11,6 +11,7 @@ import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
 import io.lockstep.sbe.event.FeesChangedDecoder;
 import io.lockstep.sbe.event.OrderAcceptedDecoder;
+import io.lockstep.sbe.proof.RestoreToken;
 import io.lockstep.service.session.ConnectedSession;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,19 @@ class AttributionTest
         assertEquals(List.of(), eventsAfter(before));
         assertEquals(stateHash, service.core.stateHash());
         return code;
+    }
+
+    /** Release 0.7.0 must be able to replay a log of level 8 after a rollback. */
+    @Test
+    void shouldRecordARejectedRaiseInTheFormOfLevelEight()
+    {
+        final ControlFixture exchange = new ControlFixture(8);
+        exchange.restore(RestoreToken.random());
+
+        assertEquals(RejectCode.EXCHANGE_CLOSED, exchange.as("alice", exchange.service.setFeatureLevel(9)));
+        assertEquals(
+            CommandAttributedDecoder.chainHashEncodingOffset() + Long.BYTES,
+            exchange.lastAttribution().encodedLength());
     }
 
     @Test

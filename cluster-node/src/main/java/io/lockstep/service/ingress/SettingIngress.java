@@ -37,10 +37,17 @@ final class SettingIngress
         {
             case SET_MAKER_PROTECTION, CANCEL_ALL_AFTER, SET_COMMAND_BAR, CLAIM_RESTORE, SET_MESSAGE_LIMIT,
                 SET_LIMIT, SET_DISK_GUARD -> isOn();
-            case SET_FEATURE_LEVEL ->
-                Feature.RECORDED_SETTINGS.isOn(AdminFields.knownLevel(decoder.read(setFeatureLevel).featureLevel()));
+            case SET_FEATURE_LEVEL -> mayRecordRaise(decoder.read(setFeatureLevel).featureLevel());
             default -> false;
         };
+    }
+
+    /** A rejected raise leaves a level that the earlier release can replay, so its event must keep the earlier form. */
+    private boolean mayRecordRaise(final int featureLevel)
+    {
+        attribution.describe(core.requester());
+        return Feature.RECORDED_SETTINGS.isOn(AdminFields.knownLevel(featureLevel)) &&
+            (isOn() || !core.recovery().isDistrusted(core.requester()));
     }
 
     CommandOutcome setMakerProtection(final SetMakerProtectionDecoder message)
