@@ -74,23 +74,15 @@ final class ApiKeyHandler
     }
 
     /**
-     * Below feature level 9, twins count as one person: they are keys whose names have the same hash. The comparison of
-     * names would turn two kinds of staff key into a second person whom nobody has approved. They cannot wait for an
-     * approval instead, because the state does not tell who knows their secrets.
+     * Below feature level 9, twins count as one person: they are keys whose names have the same hash. A change of one
+     * can replace or end the other's approval, so the state does not tell who knows the secret of either. The
+     * comparison of names would turn such a staff key into a second person.
      */
-    void revokeUnapprovedTwins()
+    void revokeStaffTwins()
     {
         for (int number = 1; number <= keys.size(); number++)
         {
-            if (loadStaffKey(number) && gate.waitsBehindTwin(stored.name))
-            {
-                revokeStored(number);
-            }
-        }
-        // These come second, because their revocation ends the approvals that the first loop looks for.
-        for (int number = 1; number <= keys.size(); number++)
-        {
-            if (loadStaffKey(number) && gate.isIssuedByTwin(stored.name, stored.issuedBy))
+            if (loadStaffKey(number) && (keys.hasTwin(stored.name) || stored.name.isTwinOf(stored.issuedBy)))
             {
                 revokeStored(number);
             }

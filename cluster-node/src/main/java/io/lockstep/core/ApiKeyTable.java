@@ -85,6 +85,21 @@ final class ApiKeyTable
         return NONE;
     }
 
+    /** Whether a key with another name has the same hash. That key may be revoked. */
+    boolean hasTwin(final Name name)
+    {
+        final long hash = name.hash();
+        for (int slot = byName.first(hash); HashIndex.MISSING != slot; slot = byName.next(hash, slot))
+        {
+            read(offsetOf(byName.reference(hash, slot)) + NAME, candidate);
+            if (candidate.isTwinOf(name))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** False for an unknown name, such as that of a key which is only in a gateway's file. */
     boolean isRevoked(final Name key)
     {

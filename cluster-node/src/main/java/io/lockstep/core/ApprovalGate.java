@@ -224,19 +224,6 @@ final class ApprovalGate
         }
     }
 
-    /** Whether a key waits only through the approval of its twin, another key whose name has the same hash. */
-    boolean waitsBehindTwin(final Name key)
-    {
-        return null == approvals.ofKey(key) && null != approvals.ofKeyId(PersonIds.earlierFormOf(key));
-    }
-
-    /** Whether a key escaped its approval, because its issue by a twin counted as a key that rotates itself. */
-    boolean isIssuedByTwin(final Name key, final Name issuer)
-    {
-        return approvals.hasRules() && !key.equals(issuer) &&
-            PersonIds.earlierFormOf(key) == PersonIds.earlierFormOf(issuer);
-    }
-
     /**
      * Expires the approvals that a staff key has requested or permitted, because its old secret may have leaked. A
      * permit from below feature level 8 does not name its approver, so it expires too.

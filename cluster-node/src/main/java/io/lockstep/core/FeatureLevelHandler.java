@@ -33,9 +33,11 @@ final class FeatureLevelHandler
 
     void migrateFrom(final int earlierLevel)
     {
-        if (Feature.DISTINCT_HASHES.isOn(state.featureLevel) && !Feature.DISTINCT_HASHES.isOn(earlierLevel))
+        final boolean startsToCompareNames =
+            Feature.DISTINCT_HASHES.isOn(state.featureLevel) && !Feature.DISTINCT_HASHES.isOn(earlierLevel);
+        if (startsToCompareNames && state.approvals.hasRules())
         {
-            apiKeys.revokeUnapprovedTwins();
+            apiKeys.revokeStaffTwins();
         }
     }
 }

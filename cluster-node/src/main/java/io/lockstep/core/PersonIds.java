@@ -19,12 +19,6 @@ final class PersonIds
         return ofHash(Feature.DISTINCT_HASHES.isOn(featureLevel) ? name.digest() : name.hash(), isApiKey);
     }
 
-    /** The id of an API key below feature level 9. */
-    static long earlierFormOf(final Name key)
-    {
-        return ofHash(key.hash(), true);
-    }
-
     /** Accepts both forms of an id, because an approval may be older than the feature level. */
     static boolean matches(final long personId, final Name name, final boolean isApiKey)
     {

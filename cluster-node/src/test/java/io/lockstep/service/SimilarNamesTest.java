@@ -4,9 +4,7 @@ import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.sbe.common.ApprovalStatus;
 import io.lockstep.sbe.common.MessageHeaderDecoder;
 import io.lockstep.sbe.common.RejectCode;
-import io.lockstep.sbe.event.ApiKeyChangedDecoder;
 import io.lockstep.sbe.event.ApiKeyRevokedDecoder;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -43,12 +41,6 @@ class SimilarNamesTest
     private RejectCode raise()
     {
         return exchange.send(exchange.node, exchange.service.setFeatureLevel(FeatureLevel.LATEST));
-    }
-
-    private long lastKeyVersion()
-    {
-        final List<DirectBuffer> changes = exchange.events(ApiKeyChangedDecoder.TEMPLATE_ID);
-        return new ApiKeyChangedDecoder().wrapAndApplyHeader(changes.get(changes.size() - 1), 0, header).keyVersion();
     }
 
     private List<String> revokedKeys()
@@ -103,20 +95,42 @@ class SimilarNamesTest
 
     /** At level 8 the twin's approval replaces the key's own, which loses who has issued the key. */
     @Test
-    void shouldRevokeAKeyThatWaitsBehindItsTwinWhenTheLevelIsRaised()
+    void shouldRevokeWaitingTwinsWhenTheLevelIsRaised()
     {
         start(8);
         assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
         assertEquals(NONE, exchange.as("bob", exchange.putKey(TWIN, ADMIN, 0)));
-        final long twinApprovalId = exchange.lastApproval().approvalId();
         assertEquals(NONE, raise());
-        assertEquals(List.of(KEY), revokedKeys());
+        assertEquals(List.of(KEY, TWIN), revokedKeys());
         exchange.restart();
 
         assertEquals(UNKNOWN_API_KEY, exchange.as(KEY, exchange.transfer(1, "a")));
-        assertEquals(SAME_PERSON, exchange.as(TWIN, exchange.transfer(1, "b")));
-        assertEquals(NONE, exchange.as("alice", exchange.decide(twinApprovalId, true)));
-        assertEquals(NONE, exchange.as(TWIN, exchange.transfer(1, "c")));
+        assertEquals(UNKNOWN_API_KEY, exchange.as(TWIN, exchange.transfer(1, "b")));
+    }
+
+    /** At level 8 both are one person, so one approval frees both. */
+    @Test
+    void shouldRevokeTwinsThatOneApprovalHasFreed()
+    {
+        start(8);
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("bob", exchange.decide(exchange.lastApproval().approvalId(), true)));
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(KEY, TWIN), revokedKeys());
+    }
+
+    /** A restore also frees a key in this way, because it repeats lost revocations before a lost raise. */
+    @Test
+    void shouldRevokeAKeyThatTheRevocationOfItsTwinHasFreed()
+    {
+        start(8);
+        issueKeyAndRevokeItsTwin();
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(TWIN, KEY), revokedKeys());
+        assertEquals(UNKNOWN_API_KEY, exchange.as(KEY, exchange.decide(request("alice"), true)));
     }
 
     /** At level 8 this counts as a key that rotates itself, so it needs no approval. */
@@ -131,28 +145,13 @@ class SimilarNamesTest
         assertEquals(UNKNOWN_API_KEY, exchange.as(TWIN, exchange.decide(request(KEY), true)));
     }
 
-    /** The revocation of the first key ends the approval that the second waits behind. */
     @Test
-    void shouldRevokeBothKeysIfAWaitingKeyHasRotatedItsTwin()
-    {
-        start(8);
-        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
-        final long firstVersion = lastKeyVersion();
-        assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
-        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, firstVersion)));
-        assertEquals(NONE, exchange.as(TWIN, exchange.putKey(KEY, ADMIN, lastKeyVersion())));
-        assertEquals(NONE, raise());
-
-        assertEquals(List.of(TWIN, KEY), revokedKeys());
-    }
-
-    @Test
-    void shouldKeepTheKeysThatTheRaiseDoesNotTurnIntoSecondPersons()
+    void shouldKeepTradersKeysAndStaffKeysWithoutATwin()
     {
         exchange = new ControlFixture(8);
-        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
         assertEquals(NONE, exchange.as("own", exchange.putKey("own", ADMIN, 0)));
         assertEquals(NONE, exchange.as("alice", exchange.rule(100, 1_000)));
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, TRADE, 0)));
         assertEquals(NONE, exchange.as(KEY, exchange.putKey(TWIN, TRADE, 0)));
         assertEquals(NONE, exchange.as("alice", exchange.putKey("waiting", ADMIN, 0)));
         assertEquals(NONE, raise());
@@ -189,7 +188,7 @@ class SimilarNamesTest
         assertEquals(NONE, exchange.as("bob", exchange.service.setFeatureLevel(9)));
 
         assertEquals(9, exchange.lastAttribution().featureLevel());
-        assertEquals(List.of(KEY), revokedKeys());
+        assertEquals(List.of(KEY, TWIN), revokedKeys());
     }
 
     @Test

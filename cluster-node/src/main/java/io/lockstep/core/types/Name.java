@@ -66,6 +66,12 @@ public final class Name
         return Hashing64.finish(hash);
     }
 
+    /** Whether two different names have the same {@link #hash}. */
+    public boolean isTwinOf(final Name other)
+    {
+        return hash() == other.hash() && !equals(other);
+    }
+
     /** Returns a hash for which similar names collide no more often than random ones. Snapshots hold the result. */
     public long digest()
     {
