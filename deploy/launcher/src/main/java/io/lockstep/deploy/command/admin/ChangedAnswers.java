@@ -28,7 +28,9 @@ final class ChangedAnswers
         new Change(8, "FIX: a signed Logon that was used is also rejected by another gateway, or after a restart"),
         new Change(8, "a MARKET, FOK or stop order with DECREMENT is placed, and not rejected"),
         new Change(8, "a change of a market no longer rounds the last price, the reference price and the best " +
-        "prices of trailing stops"));
+        "prices of trailing stops"),
+        new Change(9, "the id of an order that has traded stays taken for three minutes after the order's eviction"),
+        new Change(9, "a late copy of a cancel, an amendment or a move no longer changes a later order with that id"));
 
     private ChangedAnswers()
     {

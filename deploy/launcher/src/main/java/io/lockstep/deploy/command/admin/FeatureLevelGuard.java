@@ -4,6 +4,7 @@ import io.lockstep.deploy.hosts.Release;
 import io.lockstep.deploy.hosts.Role;
 import io.lockstep.deploy.parts.probe.SystemStatus;
 import io.lockstep.deploy.process.CommandFailure;
+import io.lockstep.feature.Feature;
 import io.lockstep.json.Json;
 import io.lockstep.sbe.FeatureLevel;
 
@@ -47,8 +48,14 @@ final class FeatureLevelGuard
 
         final List<SystemStatus.Entry> nodes =
             processes.stream().filter((process) -> process.name().startsWith(Role.NODE.word())).toList();
-        ChangedAnswers.print(nodes.stream().filter((node) -> !node.page().isEmpty())
-            .mapToLong(FeatureLevelGuard::levelOf).min().orElse(0), level, err);
+        final long lowestLevel = nodes.stream().filter((node) -> !node.page().isEmpty())
+            .mapToLong(FeatureLevelGuard::levelOf).min().orElse(0);
+        ChangedAnswers.print(lowestLevel, level, err);
+        if (Feature.DISTINCT_HASHES.isOn(level) && lowestLevel < Feature.DISTINCT_HASHES.level())
+        {
+            err.println("Under an approval rule, the raise revokes each ADMIN or CASHIER key whose name has the same " +
+                "hash as another key's. See docs/operating/upgrade.md#staff-keys-at-level-9");
+        }
         if (nodes.isEmpty())
         {
             err.println("The nodes were not checked. With the --dir of the exchange, they are.");

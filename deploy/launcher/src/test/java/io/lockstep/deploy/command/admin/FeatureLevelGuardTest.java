@@ -70,6 +70,17 @@ class FeatureLevelGuardTest
     }
 
     @Test
+    void shouldWarnOfWhatLevelNineChangesAndRevokes()
+    {
+        final String raise = check(9, List.of(process("node0", Map.of("featureLevel", 8L, "latestFeatureLevel", 9L))));
+        assertTrue(raise.contains("level 9: the id of an order that has traded stays taken"), raise);
+        assertTrue(raise.contains("upgrade.md#staff-keys-at-level-9"), raise);
+
+        final String repeat = check(9, List.of(process("node0", Map.of("featureLevel", 9L, "latestFeatureLevel", 9L))));
+        assertFalse(repeat.contains("staff-keys") || check(8, List.of()).contains("staff-keys"), repeat);
+    }
+
+    @Test
     void shouldSayThatAHigherLevelStays()
     {
         assertTrue(check(6, HALF_UPGRADED).contains("The exchange stays at its higher level 7."));
