@@ -35,7 +35,9 @@ final class FeatureLevelHandler
     {
         final boolean startsToCompareNames =
             Feature.DISTINCT_HASHES.isOn(state.featureLevel) && !Feature.DISTINCT_HASHES.isOn(earlierLevel);
-        if (startsToCompareNames && state.approvals.hasRules())
+        // A key's approval outlives the rule that asked for it.
+        final boolean usesApprovals = state.approvals.hasRules() || state.approvals.keyCount() > 0;
+        if (startsToCompareNames && usesApprovals)
         {
             apiKeys.revokeStaffTwins();
         }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
+import static io.lockstep.core.types.Quantities.NULL_VALUE;
 import static io.lockstep.sbe.common.RejectCode.APPROVAL_REQUIRED;
 import static io.lockstep.sbe.common.RejectCode.NONE;
 import static io.lockstep.sbe.common.RejectCode.SAME_PERSON;
@@ -167,6 +168,19 @@ class SimilarNamesTest
         assertEquals(NONE, raise());
 
         assertEquals(List.of(), revokedKeys());
+    }
+
+    @Test
+    void shouldRevokeTwinsThatStillWaitAfterTheRuleWasLifted()
+    {
+        start(8);
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(KEY, ADMIN, 0)));
+        assertEquals(NONE, exchange.as("alice", exchange.putKey(TWIN, ADMIN, 0)));
+        assertEquals(APPROVAL_REQUIRED, exchange.as("alice", exchange.rule(NULL_VALUE, NULL_VALUE)));
+        assertEquals(NONE, exchange.as("bob", exchange.decide(exchange.lastApproval().approvalId(), true)));
+        assertEquals(NONE, raise());
+
+        assertEquals(List.of(KEY, TWIN), revokedKeys());
     }
 
     @Test

@@ -53,8 +53,8 @@ final class FeatureLevelGuard
         ChangedAnswers.print(lowestLevel, level, err);
         if (Feature.DISTINCT_HASHES.isOn(level) && lowestLevel < Feature.DISTINCT_HASHES.level())
         {
-            err.println("Under an approval rule, the raise revokes each ADMIN or CASHIER key whose name has the same " +
-                "hash as another key's. See docs/operating/upgrade.md#staff-keys-at-level-9");
+            err.println("Where approvals are in use, the raise revokes each ADMIN or CASHIER key whose name has the " +
+                "same hash as another key's. See docs/operating/upgrade.md#staff-keys-at-level-9");
         }
         if (nodes.isEmpty())
         {
