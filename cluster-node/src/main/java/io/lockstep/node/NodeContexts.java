@@ -73,6 +73,11 @@ final class NodeContexts implements StorageContext
     private static final int LOG_TERM_LENGTH = LogBufferAllocator.LOG_TERM_LENGTH;
     private static final int IPC_TERM_LENGTH = 4 * 1024 * 1024;
     private static final int PUBLICATION_TERM_LENGTH = LogBufferAllocator.SESSION_TERM_LENGTH;
+    /**
+     * Aeron repeats a NAK after 100 times this delay. With its default, a leader whose sessions all have a gap sends
+     * NAKs instead of reading its ingress socket, which makes new gaps.
+     */
+    private static final String INGRESS_NAK_DELAY = "500us";
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
     /**
      * The shared memory budgeted for each archive replay. A replay uses 48 MiB (three terms of 16 MiB), so a quarter
@@ -284,7 +289,7 @@ final class NodeContexts implements StorageContext
             .clusterMemberId(configuration.nodeId())
             .clusterMembers(configuration.clusterMembers())
             .ingressChannel(new ChannelUriStringBuilder()
-                .media(CommonContext.UDP_MEDIA).termLength(PUBLICATION_TERM_LENGTH).build())
+                .media(CommonContext.UDP_MEDIA).termLength(PUBLICATION_TERM_LENGTH).nakDelay(INGRESS_NAK_DELAY).build())
             .logChannel(new ChannelUriStringBuilder()
                 .media(CommonContext.UDP_MEDIA).termLength(LOG_TERM_LENGTH).alias("log").build())
             .replicationChannel(replicationChannel())
