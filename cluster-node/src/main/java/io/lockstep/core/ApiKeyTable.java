@@ -85,7 +85,7 @@ final class ApiKeyTable
         return NONE;
     }
 
-    /** Whether a key with another name has the same hash. That key may be revoked. */
+    /** Whether a key with another name has the same hash. Revoked keys count too. */
     boolean hasTwin(final Name name)
     {
         final long hash = name.hash();
