@@ -28,6 +28,7 @@ import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.SetupFrameResender;
+import io.lockstep.aeronpatch.TakeoverHeartbeatSender;
 import io.lockstep.aeronpatch.TermEndCache;
 import io.lockstep.aeronpatch.VerifyingReplayBuffer;
 import io.lockstep.clock.SlewedClock;
@@ -47,10 +48,9 @@ import io.lockstep.service.events.EventFsyncWorker;
 import io.lockstep.service.snapshot.SnapshotFailedException;
 import io.lockstep.service.status.SuspectSessions;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
-import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -86,6 +86,9 @@ final class NodeContexts implements StorageContext
     private static final long SHARED_BYTES_PER_REPLAY = 64L << 20;
     private static final int MIN_REPLAYS = 8;
     private static final int MAX_REPLAYS = 40;
+    /** A new leader opens one reply channel after another, and each waits for the driver's executor to wake. */
+    private static final long MIN_EXECUTOR_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final long MAX_EXECUTOR_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int ERROR_BUFFER_LENGTH = 1024 * 1024;
     /**
      * The local archive can be slow on an overloaded machine, as at start-up. Aeron's default timeout would then stop
@@ -176,7 +179,7 @@ final class NodeContexts implements StorageContext
             .conductorThreadFactory(watch.threadFactory("media-driver"))
             .senderThreadFactory(watch.threadFactory("sender"))
             .receiverThreadFactory(watch.threadFactory("receiver"))
-            .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(10));
+            .asyncExecutorIdleStrategy(new BackoffIdleStrategy(0, 0, MIN_EXECUTOR_SLEEP_NS, MAX_EXECUTOR_SLEEP_NS));
         final IdleStrategy idleStrategy =
             configuration.idleMode().strategy(() -> wakeupGroup.configure(context).sharedIdleStrategy());
         return buffers.install(context)
@@ -320,6 +323,7 @@ final class NodeContexts implements StorageContext
     {
         final ConsensusModule consensusModule = ConsensusModule.launch(clock.configure(consensusModule(featureLevel)));
         DriverTimeoutExtender.extend(consensusModule.context().aeron());
+        TakeoverHeartbeatSender.install(consensusModule, wakeups.awaitingDriver());
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;
@@ -368,7 +372,7 @@ final class NodeContexts implements StorageContext
                 .aeronDirectoryName(context.aeronDirectoryName())
                 .clientName(context.serviceName())
                 .epochClock(context.epochClock())
-                .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE)
+                .awaitingIdleStrategy(wakeups.awaitingDriver())
                 .errorHandler(context.errorHandler())
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE))));
     }

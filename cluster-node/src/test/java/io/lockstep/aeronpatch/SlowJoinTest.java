@@ -206,7 +206,7 @@ class SlowJoinTest
         return ElectionState.get(context.electionStateCounter());
     }
 
-    private static boolean isIn(final Thread thread, final String method)
+    static boolean isIn(final Thread thread, final String method)
     {
         return Arrays.stream(thread.getStackTrace()).anyMatch((frame) -> method.equals(frame.getMethodName()));
     }

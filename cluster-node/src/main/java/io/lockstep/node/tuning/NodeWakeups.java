@@ -44,6 +44,7 @@ public final class NodeWakeups
     private static final int ARCHIVE_BROADCAST_BYTES = 32 * 1024;
     private static final int HEARTBEATS_PER_TIMEOUT = 20;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MIN_DRIVER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(20);
     private static final long MIN_TIMER_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private final WakeupGroup group;
@@ -111,6 +112,15 @@ public final class NodeWakeups
     public IdleStrategy awaitingArchive()
     {
         return new PollingRequester(group, new BackoffIdleStrategy());
+    }
+
+    /**
+     * Returns an idle strategy with which one thread blocks until the media driver answers. It parks, because a thread
+     * that yields on a busy host loses a whole time slice for each request.
+     */
+    public IdleStrategy awaitingDriver()
+    {
+        return new PollingRequester(group, new BackoffIdleStrategy(0, 0, MIN_DRIVER_WAIT_NS, RETRY_NS));
     }
 
     public void onLaunched(final ConsensusModule consensusModule)

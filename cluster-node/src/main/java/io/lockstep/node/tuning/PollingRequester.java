@@ -22,6 +22,7 @@ record PollingRequester(WakeupGroup group, IdleStrategy idleStrategy) implements
     @Override
     public void reset()
     {
+        group.wakeDriver();
         idleStrategy.reset();
     }
 }
