@@ -15,7 +15,7 @@ final class DriverBorrower
     /** After this time, the result of a select is too old to rely on. */
     static final long SELECT_VALIDITY_NS = TimeUnit.MICROSECONDS.toNanos(100);
     /**
-     * A busy driver returns control to the agent after this many cycles. Each cycle moves at most one datagram per
+     * A busy driver returns control to the agent after this many cycles. Each cycle moves about one datagram per
      * stream.
      */
     private static final int MAX_CYCLES = 8;

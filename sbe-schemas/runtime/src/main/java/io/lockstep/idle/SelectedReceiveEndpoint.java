@@ -5,19 +5,37 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** A subscription's UDP endpoint that wakes the driver through its selector, and then the stream's consumers. */
+/**
+ * A subscription's UDP endpoint that wakes the driver through its selector, and then the stream's consumers.
+ * <p>
+ * Aeron reads one datagram from a socket in each duty cycle, and each cycle visits every image. With hundreds of
+ * senders, their heartbeats alone would overflow the socket. So this endpoint reads more, the more images it has.
+ */
 public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
 {
+    private static final int IMAGES_PER_EXTRA_DATAGRAM = 8;
+
     private final WakeupGroup group;
     private final SocketReadiness readiness = new SocketReadiness();
+    private final AtomicInteger imageCount = new AtomicInteger();
+    private final AtomicCounter bytesReceived;
+    private final UnsafeBuffer datagram = new UnsafeBuffer();
+    private final DataHeaderFlyweight dataHeader = new DataHeaderFlyweight();
+    private final SetupFlyweight setupHeader = new SetupFlyweight();
+    /** Aeron does not count an extra datagram as work, so the driver's sleeper must not count it either. */
+    private boolean isExtraDatagram;
 
     public SelectedReceiveEndpoint(
         final UdpChannel channel,
@@ -28,6 +46,7 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
     {
         super(channel, dispatcher, status, context);
         this.group = group;
+        bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
     }
 
     @Override
@@ -49,9 +68,75 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
     }
 
     @Override
+    public void incRefImages()
+    {
+        super.incRefImages();
+        imageCount.incrementAndGet();
+    }
+
+    @Override
+    public void decRefImages()
+    {
+        super.decRefImages();
+        imageCount.decrementAndGet();
+    }
+
+    /** Dispatches the extra datagrams itself, and leaves the last one to Aeron. */
+    @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
-        return readiness.take() ? super.receive(buffer) : null;
+        if (!readiness.take())
+        {
+            return null;
+        }
+        int extraCount = imageCount.get() / IMAGES_PER_EXTRA_DATAGRAM;
+        InetSocketAddress source = super.receive(buffer);
+        while (null != source && extraCount-- > 0 && tryDispatch(buffer, source))
+        {
+            source = super.receive(buffer);
+        }
+        return source;
+    }
+
+    /** Returns false for a datagram that is left to Aeron, because it is neither data nor a setup frame. */
+    private boolean tryDispatch(final ByteBuffer buffer, final InetSocketAddress source)
+    {
+        final int length = buffer.position();
+        datagram.wrap(buffer);
+        if (length < HeaderFlyweight.MIN_HEADER_LENGTH ||
+            HeaderFlyweight.CURRENT_VERSION != FrameDescriptor.frameVersion(datagram, 0))
+        {
+            return false;
+        }
+        switch (FrameDescriptor.frameType(datagram, 0))
+        {
+            case HeaderFlyweight.HDR_TYPE_DATA, HeaderFlyweight.HDR_TYPE_PAD -> dispatchData(length, source);
+            case HeaderFlyweight.HDR_TYPE_SETUP ->
+            {
+                setupHeader.wrap(datagram);
+                onSetupMessage(setupHeader, datagram, length, source, 0);
+            }
+            default ->
+            {
+                return false;
+            }
+        }
+        bytesReceived.getAndAddRelease(length);
+        return true;
+    }
+
+    private void dispatchData(final int length, final InetSocketAddress source)
+    {
+        dataHeader.wrap(datagram);
+        isExtraDatagram = true;
+        try
+        {
+            onDataPacket(dataHeader, datagram, length, source, 0);
+        }
+        finally
+        {
+            isExtraDatagram = false;
+        }
     }
 
     @Override
@@ -75,7 +160,7 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
         final int transportIndex)
     {
         final int received = super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
-        group.driver().onReceived(length);
+        group.driver().onReceived(isExtraDatagram ? 0 : length);
         if (!DataHeaderFlyweight.isHeartbeat(buffer, length))
         {
             group.coalescer().onDatagram(readiness, header.streamId());
