@@ -177,7 +177,8 @@ class SbeFirmsTest
             crowd.callRoll();
             Await.until("an answer for every session", () -> 0 == crowd.poll());
 
-            System.out.println("all are back after " + (System.nanoTime() - killNs) / 1_000_000 + " ms");
+            System.out.println("all are back after " + (System.nanoTime() - killNs) / 1_000_000 + " ms, and " +
+                crowd.endedSessions.size() + " had to log on again");
             assertEquals(List.of(), crowd.rejects);
         }
     }

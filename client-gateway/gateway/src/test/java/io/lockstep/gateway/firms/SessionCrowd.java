@@ -3,6 +3,7 @@ package io.lockstep.gateway.firms;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.ExchangeListener;
 import io.lockstep.client.OrderRequest;
+import io.lockstep.client.SessionEndReason;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.CommandResultDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -26,6 +27,7 @@ final class SessionCrowd implements AutoCloseable
     /** From the time at which an order was due, to its first report. */
     final Histogram latenciesNs = new Histogram(3);
     final List<String> rejects = new ArrayList<>();
+    final List<SessionEndReason> endedSessions = new ArrayList<>();
     private final List<Session> sessions = new ArrayList<>();
     private int traderCount;
 
@@ -73,6 +75,12 @@ final class SessionCrowd implements AutoCloseable
         public void onBalanceReport(final BalanceReportDecoder report)
         {
             isAnswered |= queryId == report.correlationId();
+        }
+
+        @Override
+        public void onSessionEnded(final SessionEndReason reason)
+        {
+            endedSessions.add(reason);
         }
 
         @Override
