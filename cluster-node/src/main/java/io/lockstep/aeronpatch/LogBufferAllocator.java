@@ -76,16 +76,17 @@ public final class LogBufferAllocator implements LogFactory
     private UdpChannel newestChannel;
     private int newestStreamId;
 
-    public LogBufferAllocator(final File aeronDir, final Collection<String> memberHosts)
+    public LogBufferAllocator(
+        final File aeronDir, final Collection<String> memberHosts, final NameLookupLimiter otherHosts)
     {
         this(new LogBufferBudget(nearestExisting(aeronDir).getTotalSpace(),
-            () -> freeBytes(aeronDir), MAX_BUFFERS), memberHosts);
+            () -> freeBytes(aeronDir), MAX_BUFFERS), new MemberAddressTracker(memberHosts, otherHosts));
     }
 
-    LogBufferAllocator(final LogBufferBudget budget, final Collection<String> memberHosts)
+    LogBufferAllocator(final LogBufferBudget budget, final MemberAddressTracker members)
     {
         this.budget = budget;
-        members = new MemberAddressTracker(memberHosts);
+        this.members = members;
     }
 
     /** A file that does not exist reports no space. */

@@ -18,9 +18,11 @@ final class MemberAddressTracker extends DefaultNameResolver
 {
     private final Map<String, InetAddress> addressByHost = new ConcurrentHashMap<>();
     private final Set<String> hosts;
+    private final NameLookupLimiter otherHosts;
 
-    MemberAddressTracker(final Collection<String> memberHosts)
+    MemberAddressTracker(final Collection<String> memberHosts, final NameLookupLimiter otherHosts)
     {
+        this.otherHosts = otherHosts;
         // Aeron resolves an IPv6 address without its brackets.
         hosts = memberHosts.stream().map((host) -> host.replaceAll("[\\[\\]]", "")).collect(Collectors.toSet());
     }
@@ -28,8 +30,12 @@ final class MemberAddressTracker extends DefaultNameResolver
     @Override
     public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution)
     {
+        if (!hosts.contains(name))
+        {
+            return otherHosts.resolve(name);
+        }
         final InetAddress address = super.resolve(name, uriParamName, isReResolution);
-        if (null != address && hosts.contains(name))
+        if (null != address)
         {
             addressByHost.put(name, address);
         }

@@ -1,12 +1,12 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.Aeron;
+import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import org.agrona.concurrent.IdleStrategy;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
 /**
@@ -14,7 +14,7 @@ import java.lang.reflect.Method;
  * the last duty cycle of the election, and blocks on the media driver for each. With enough sessions that cycle
  * outlasts the leader timeout, and so does the takeover of every later leader.
  * <p>
- * This is the strategy with which the consensus module waits for the driver, which resets it once for each request.
+ * The consensus module's Aeron client waits for the driver with this strategy, and resets it once for each request.
  * Heartbeats thus depend on progress, and a leader that is stuck still times out. It runs on that module's thread.
  */
 public final class TakeoverHeartbeatSender implements IdleStrategy
@@ -22,8 +22,6 @@ public final class TakeoverHeartbeatSender implements IdleStrategy
     private final ConsensusModule.Context context;
     private final IdleStrategy idleStrategy;
     private final Object agent;
-    private final Field election;
-    private final Field electionTermId;
     private final Method publishCommitPosition;
     private final ClusterMember[] members;
     private long termId = Aeron.NULL_VALUE;
@@ -35,8 +33,6 @@ public final class TakeoverHeartbeatSender implements IdleStrategy
         this.idleStrategy = idleStrategy;
         context = consensusModule.context();
         agent = Reflection.read(consensusModule, "conductor");
-        election = Reflection.field(agent.getClass(), "election");
-        electionTermId = Reflection.field(election.getType(), "leadershipTermId");
         publishCommitPosition = Reflection.method(agent.getClass(), "publishCommitPosition", long.class, long.class);
         members = (ClusterMember[])Reflection.read(agent, "activeMembers");
     }
@@ -59,29 +55,21 @@ public final class TakeoverHeartbeatSender implements IdleStrategy
     @Override
     public void reset()
     {
-        try
+        if (isTakingOver())
         {
-            final long currentTermId = context.leadershipTermIdCounter().getPlain();
-            if (isTakingOver(currentTermId))
-            {
-                onProgress(currentTermId, context.clusterClock().timeNanos());
-            }
-        }
-        catch (final ReflectiveOperationException ex)
-        {
-            throw Reflection.unreachable(ex);
+            onProgress(context.leadershipTermIdCounter().getPlain(), context.clusterClock().timeNanos());
         }
         idleStrategy.reset();
     }
 
-    /** The module adopts the election's term only once a quorum has the leader's log. */
-    private boolean isTakingOver(final long currentTermId) throws IllegalAccessException
+    /** A leader activates the control toggle in the last duty cycle of its election, just before the takeover. */
+    private boolean isTakingOver()
     {
         return ElectionState.LEADER_READY.code() == context.electionStateCounter().getPlain() &&
-            currentTermId == electionTermId.getLong(election.get(agent));
+            ClusterControl.ToggleState.INACTIVE.code() != context.controlToggleCounter().get();
     }
 
-    private void onProgress(final long currentTermId, final long nowNs) throws ReflectiveOperationException
+    private void onProgress(final long currentTermId, final long nowNs)
     {
         if (currentTermId != termId)
         {
@@ -107,10 +95,18 @@ public final class TakeoverHeartbeatSender implements IdleStrategy
         }
     }
 
-    private void sendHeartbeat(final long nowNs) throws ReflectiveOperationException
+    /** Repeats a commit position that a quorum already has. */
+    private void sendHeartbeat(final long nowNs)
     {
         lastHeartbeatNs = nowNs;
-        publishCommitPosition.invoke(agent, context.commitPositionCounter().getPlain(), termId);
+        try
+        {
+            publishCommitPosition.invoke(agent, context.commitPositionCounter().getPlain(), termId);
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw Reflection.unreachable(ex);
+        }
     }
 
     @Override

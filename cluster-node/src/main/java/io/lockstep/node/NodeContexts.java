@@ -3,6 +3,7 @@ package io.lockstep.node;
 import io.aeron.Aeron;
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
+import io.aeron.Counter;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
@@ -10,6 +11,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
@@ -24,6 +26,7 @@ import io.lockstep.aeronpatch.DriverTimeoutExtender;
 import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.LogBufferAllocator;
 import io.lockstep.aeronpatch.LogPositionReader;
+import io.lockstep.aeronpatch.NameLookupLimiter;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
@@ -74,8 +77,8 @@ final class NodeContexts implements StorageContext
     private static final int IPC_TERM_LENGTH = 4 * 1024 * 1024;
     private static final int PUBLICATION_TERM_LENGTH = LogBufferAllocator.SESSION_TERM_LENGTH;
     /**
-     * Aeron repeats a NAK after 100 times this delay. With its default, a leader whose sessions all have a gap sends
-     * NAKs instead of reading its ingress socket, which makes new gaps.
+     * Aeron sends the first NAK of a gap after this delay, and repeats it after 100 times as long. With its default,
+     * a leader whose sessions all have a gap sends NAKs instead of reading its ingress socket, which makes new gaps.
      */
     private static final String INGRESS_NAK_DELAY = "500us";
     private static final int SEGMENT_LENGTH = 64 * 1024 * 1024;
@@ -108,6 +111,7 @@ final class NodeContexts implements StorageContext
     private final File aeronDir;
     private final File archiveDir;
     private final File clusterDir;
+    private final NameLookupLimiter nameLookups;
     private final LogBufferAllocator buffers;
 
     NodeContexts(
@@ -139,8 +143,9 @@ final class NodeContexts implements StorageContext
         aeronDir = new File(configuration.aeronDirectoryName());
         archiveDir = configuration.dataDir().resolve(ARCHIVE_FOLDER).toFile();
         clusterDir = configuration.dataDir().resolve(CLUSTER_FOLDER).toFile();
+        nameLookups = new NameLookupLimiter(configuration.peers().leaderTimeout().toNanos());
         buffers = new LogBufferAllocator(
-            aeronDir, configuration.members().stream().map(NodeConfiguration.Member::host).toList());
+            aeronDir, configuration.members().stream().map(NodeConfiguration.Member::host).toList(), nameLookups);
     }
 
     LogBufferAllocator buffers()
@@ -324,6 +329,9 @@ final class NodeContexts implements StorageContext
         final ConsensusModule consensusModule = ConsensusModule.launch(clock.configure(consensusModule(featureLevel)));
         DriverTimeoutExtender.extend(consensusModule.context().aeron());
         TakeoverHeartbeatSender.install(consensusModule, wakeups.awaitingDriver());
+        final Counter electionState = consensusModule.context().electionStateCounter();
+        consensusTasks.runDuringElections(
+            electionState, () -> nameLookups.isElectionOpen(ElectionState.CLOSED.code() != electionState.getPlain()));
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;

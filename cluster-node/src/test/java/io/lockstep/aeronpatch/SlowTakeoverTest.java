@@ -3,8 +3,9 @@ package io.lockstep.aeronpatch;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.DefaultNameResolver;
 import io.aeron.driver.MediaDriver;
-import io.lockstep.node.ExchangeNode;
+import io.aeron.driver.NameResolver;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
@@ -15,15 +16,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 import static io.lockstep.aeronpatch.Reflection.field;
 import static io.lockstep.aeronpatch.Reflection.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A new leader opens the reply channels of all sessions, which takes longer than the leader timeout. */
+/** A leader needs longer than the leader timeout to open the reply channels of its sessions. */
 @Tag("system")
 @Timeout(120)
 class SlowTakeoverTest
@@ -32,9 +41,12 @@ class SlowTakeoverTest
     private static final int SESSIONS = 16;
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration TIME_PER_CHANNEL = Duration.ofMillis(150);
+    private static final String CLIENT_HOST = "localhost";
+    private static final String NAMED_CHANNEL = "term-length=128k|endpoint=" + CLIENT_HOST + ":0";
 
     private final CompletableFuture<Takeover> firstTakeover = new CompletableFuture<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
+    private final AtomicInteger slowLookupCount = new AtomicInteger();
     private TestCluster cluster;
     private int oldLeaderId;
 
@@ -47,15 +59,13 @@ class SlowTakeoverTest
     {
         cluster = TestCluster.prepare(NODES);
         cluster.leaderTimeout(LEADER_TIMEOUT);
+        // Otherwise the driver timeout would end a takeover that is stuck.
+        cluster.configure(Map.of("pause.limit.ms", "300000"));
         for (int i = 0; i < NODES; i++)
         {
             cluster.start(i);
         }
         oldLeaderId = cluster.awaitReady();
-        for (int i = 0; i < SESSIONS; i++)
-        {
-            cluster.connect(TestPrincipals.GATEWAY);
-        }
     }
 
     @AfterEach
@@ -68,17 +78,42 @@ class SlowTakeoverTest
     @Test
     void shouldKeepALeaderThatMakesProgress() throws Exception
     {
-        final Takeover takeover = failOver(TIME_PER_CHANNEL);
+        final List<TestClient> clients = new ArrayList<>();
+        for (int i = 0; i < SESSIONS; i++)
+        {
+            clients.add(cluster.connect(TestPrincipals.GATEWAY));
+            clients.forEach(TestClient::poll);
+        }
 
-        cluster.awaitReady();
-        new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).stateHash();
+        assertKeepsLeading(failOver(TIME_PER_CHANNEL));
+        assertTrue(slowLookupCount.get() >= SESSIONS, slowLookupCount + " slow lookups");
+    }
 
-        assertEquals(takeover.termId(), module(takeover.nodeId()).context().leadershipTermIdCounter().get());
+    @Test
+    void shouldKeepALeaderAlthoughTheNameOfAClientNeverResolves() throws Exception
+    {
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY, NAMED_CHANNEL)).stateHash();
+        final CompletableFuture<Void> stuckLookup = stallLookupsOfTheName();
+
+        assertKeepsLeading(failOver(Duration.ZERO));
+        assertTrue(stuckLookup.isDone());
+    }
+
+    @Test
+    void shouldAdmitOtherClientsWhileTheNameOfOneNeverResolves() throws Exception
+    {
+        final CompletableFuture<Void> stuckLookup = stallLookupsOfTheName();
+
+        assertFalse(cluster.connect(TestPrincipals.GATEWAY, NAMED_CHANNEL).isConnected());
+
+        assertTrue(stuckLookup.isDone());
+        Await.until("another client logs on", () -> cluster.connect(TestPrincipals.GATEWAY).isConnected());
     }
 
     @Test
     void shouldAbandonALeaderThatIsStuck() throws Exception
     {
+        cluster.connect(TestPrincipals.GATEWAY);
         final int leaderId = failOver(Duration.ofHours(1)).nodeId();
         final int followerId = NODES - oldLeaderId - leaderId;
         final ConsensusModule.Context follower = module(followerId).context();
@@ -87,22 +122,53 @@ class SlowTakeoverTest
         Await.until("the follower starts an election", () -> follower.electionCounter().get() > electionCount);
     }
 
+    /** Returns a future that completes when a node begins such a lookup. */
+    private CompletableFuture<Void> stallLookupsOfTheName() throws ReflectiveOperationException
+    {
+        final CompletableFuture<Void> stuckLookup = new CompletableFuture<>();
+        final Function<String, InetAddress> dns = (name) ->
+        {
+            if (CLIENT_HOST.equals(name))
+            {
+                stuckLookup.complete(null);
+                testEnded.join();
+            }
+            return DefaultNameResolver.INSTANCE.resolve(name, "", false);
+        };
+        for (int nodeId = 0; nodeId < NODES; nodeId++)
+        {
+            final Object limiter = read(driver(nodeId).context().nameResolver(), "otherHosts");
+            field(NameLookupLimiter.class, "dns").set(limiter, dns);
+        }
+        return stuckLookup;
+    }
+
     private Takeover failOver(final Duration timePerChannel) throws Exception
     {
         for (int nodeId = 0; nodeId < NODES; nodeId++)
         {
-            final MediaDriver driver = (MediaDriver)read(cluster.node(nodeId), "mediaDriver");
-            final Object conductor = read(read(driver.context(), "driverConductorProxy"), "driverConductor");
+            final Object conductor = read(read(driver(nodeId).context(), "driverConductorProxy"), "driverConductor");
             field(conductor.getClass(), "nameResolver").set(conductor, new SlowResolver(nodeId, timePerChannel));
         }
         cluster.kill(oldLeaderId);
         return firstTakeover.get();
     }
 
+    private void assertKeepsLeading(final Takeover takeover) throws ReflectiveOperationException
+    {
+        cluster.awaitReady();
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).stateHash();
+        assertEquals(takeover.termId(), module(takeover.nodeId()).context().leadershipTermIdCounter().get());
+    }
+
     private ConsensusModule module(final int nodeId) throws ReflectiveOperationException
     {
-        final ExchangeNode node = cluster.node(nodeId);
-        return (ConsensusModule)read(node, "consensusModule");
+        return (ConsensusModule)read(cluster.node(nodeId), "consensusModule");
+    }
+
+    private MediaDriver driver(final int nodeId) throws ReflectiveOperationException
+    {
+        return (MediaDriver)read(cluster.node(nodeId), "mediaDriver");
     }
 
     /** Is slow only during a takeover, so that the other steps of the election meet their timeouts. */
@@ -111,25 +177,28 @@ class SlowTakeoverTest
         private final ConsensusModule module;
         private final Thread consensusThread;
         private final Duration delay;
+        private final NameResolver resolver;
 
         SlowResolver(final int nodeId, final Duration delay) throws ReflectiveOperationException
         {
             this.delay = delay;
+            resolver = driver(nodeId).context().nameResolver();
             module = module(nodeId);
             consensusThread = ((AgentRunner)read(module, "conductorRunner")).thread();
         }
 
         @Override
-        public String lookup(final String name, final String uriParamName, final boolean isReLookup)
+        public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution)
         {
             if (SlowJoinTest.isIn(consensusThread, "prepareSessionsForNewTerm"))
             {
                 final ConsensusModule.Context context = module.context();
+                slowLookupCount.incrementAndGet();
                 firstTakeover.complete(
                     new Takeover(context.clusterMemberId(), context.leadershipTermIdCounter().get()));
                 testEnded.copy().completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS).join();
             }
-            return name;
+            return resolver.resolve(name, uriParamName, isReResolution);
         }
     }
 }
