@@ -33,7 +33,6 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
     private final AtomicCounter bytesReceived;
     private final UnsafeBuffer datagram = new UnsafeBuffer();
     private final DataHeaderFlyweight dataHeader = new DataHeaderFlyweight();
-    private final SetupFlyweight setupHeader = new SetupFlyweight();
     /** Aeron does not count an extra datagram as work, so the driver's sleeper must not count it either. */
     private boolean isExtraDatagram;
 
@@ -91,42 +90,26 @@ public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
         }
         int extraCount = imageCount.get() / IMAGES_PER_EXTRA_DATAGRAM;
         InetSocketAddress source = super.receive(buffer);
-        while (null != source && extraCount-- > 0 && tryDispatch(buffer, source))
+        while (null != source && extraCount-- > 0 && isData(buffer))
         {
+            dispatchExtra(buffer.position(), source);
             source = super.receive(buffer);
         }
         return source;
     }
 
-    /** Returns false for a datagram that is left to Aeron, because it is neither data nor a setup frame. */
-    private boolean tryDispatch(final ByteBuffer buffer, final InetSocketAddress source)
+    /** Setup frames are left to Aeron. Each creates a log buffer, so a burst of them would delay the Raft heartbeat. */
+    private boolean isData(final ByteBuffer buffer)
     {
-        final int length = buffer.position();
         datagram.wrap(buffer);
-        if (length < HeaderFlyweight.MIN_HEADER_LENGTH ||
-            HeaderFlyweight.CURRENT_VERSION != FrameDescriptor.frameVersion(datagram, 0))
-        {
-            return false;
-        }
-        switch (FrameDescriptor.frameType(datagram, 0))
-        {
-            case HeaderFlyweight.HDR_TYPE_DATA, HeaderFlyweight.HDR_TYPE_PAD -> dispatchData(length, source);
-            case HeaderFlyweight.HDR_TYPE_SETUP ->
-            {
-                setupHeader.wrap(datagram);
-                onSetupMessage(setupHeader, datagram, length, source, 0);
-            }
-            default ->
-            {
-                return false;
-            }
-        }
-        bytesReceived.getAndAddRelease(length);
-        return true;
+        return buffer.position() >= DataHeaderFlyweight.HEADER_LENGTH &&
+            HeaderFlyweight.CURRENT_VERSION == FrameDescriptor.frameVersion(datagram, 0) &&
+            HeaderFlyweight.HDR_TYPE_DATA == FrameDescriptor.frameType(datagram, 0);
     }
 
-    private void dispatchData(final int length, final InetSocketAddress source)
+    private void dispatchExtra(final int length, final InetSocketAddress source)
     {
+        bytesReceived.getAndAddRelease(length);
         dataHeader.wrap(datagram);
         isExtraDatagram = true;
         try
