@@ -54,7 +54,7 @@ public final class ClusterBench implements Callable<Integer>
     private static final List<String> NOT_FOR_COUNTS = List.of(
         "--profile", "--idle", "--datagram", "--warm-up", "--duration", "--set", "--causes", "--proof", "--plot",
         "--load", "--no-echo", "--system-calls");
-    private static final long MAX_WARM_UP_S = 90;
+    private static final long MAX_WARM_UP_S = 180;
     private static final long WARM_UP_S = 15;
     private static final int ROUNDS = 3;
 
