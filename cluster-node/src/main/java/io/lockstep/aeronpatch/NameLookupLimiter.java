@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * The limit is shorter in an election. A new leader blocks on the reply channel of each session, and only an
  * established leader closes sessions, so one slow name would depose every leader in turn.
  * <p>
- * A name that is not resolved in time counts as unknown until its lookup ends, so only its own sessions are lost.
+ * A name that is not resolved in time counts as unknown until its lookup ends, and its sessions time out.
  * The media driver's executor resolves names, and any thread may announce an election.
  */
 public final class NameLookupLimiter
@@ -24,9 +24,15 @@ public final class NameLookupLimiter
     private static final int LOOKUPS_PER_LEADER_TIMEOUT = 4;
     /** Aeron's default connect timeout, after which the client has given up. It is below the driver timeout. */
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final Pattern IP_ADDRESS = Pattern.compile("[\\d.]+|.*:.*");
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
+    private static final Pattern IP_ADDRESS = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET + "|.*:.*");
 
     private final Set<String> pendingNames = ConcurrentHashMap.newKeySet();
+    /**
+     * The service and then the consensus module open each reply channel. If only the second succeeded, the session
+     * would stay open and get no replies. So a name that has failed stays unknown until the election closes.
+     */
+    private final Set<String> failedInElection = ConcurrentHashMap.newKeySet();
     private final long electionTimeoutNs;
     /** Returns null for an unknown name. */
     private final Function<String, InetAddress> dns;
@@ -40,7 +46,11 @@ public final class NameLookupLimiter
 
     public void isElectionOpen(final boolean value)
     {
-        isElectionOpen = value;
+        if (value != isElectionOpen)
+        {
+            failedInElection.clear();
+            isElectionOpen = value;
+        }
     }
 
     /** Returns null if the name is unknown. */
@@ -50,6 +60,20 @@ public final class NameLookupLimiter
         {
             return dns.apply(name);
         }
+        if (isElectionOpen && failedInElection.contains(name))
+        {
+            return null;
+        }
+        final InetAddress address = awaitLookup(name);
+        if (null == address && isElectionOpen)
+        {
+            failedInElection.add(name);
+        }
+        return address;
+    }
+
+    private InetAddress awaitLookup(final String name)
+    {
         if (!pendingNames.add(name))
         {
             return null;
