@@ -15,7 +15,7 @@ import java.lang.reflect.Method;
  * outlasts the leader timeout, and so does the takeover of every later leader.
  * <p>
  * The consensus module's Aeron client waits for the driver with this strategy, and resets it once for each request.
- * Heartbeats thus depend on progress, and a leader that is stuck still times out. It runs on that module's thread.
+ * Heartbeats thus depend on progress, and a leader that is stuck still times out. Single-threaded.
  */
 public final class TakeoverHeartbeatSender implements IdleStrategy
 {

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A subscription's UDP endpoint that wakes the driver through its selector, and then the stream's consumers.
  * <p>
  * Aeron reads one datagram from a socket in each duty cycle, and each cycle visits every image. With hundreds of
- * senders, their heartbeats alone would overflow the socket. So this endpoint reads more, the more images it has.
+ * senders, their heartbeats alone would overflow the socket. So the batch size grows with the image count.
  */
 public class SelectedReceiveEndpoint extends ReceiveChannelEndpoint
 {
