@@ -21,6 +21,7 @@ import io.aeron.security.AuthorisationService;
 import io.lockstep.sbe.EventStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
@@ -61,6 +62,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
     private final Path archiveDir;
     private final Policies policies;
     private final LogBufferAllocator buffers;
+    private final ReplyHostResolver replyHosts;
     private Object conductor;
     private FragmentHandler adapter;
     private Archive.Context context;
@@ -83,8 +85,9 @@ public final class ArchiveRequestGuard implements AuthorisationService
     /** @param isNode tests an encoded principal. All others are readers. */
     public ArchiveRequestGuard(
         final AuthorisationService byAction, final Predicate<byte[]> isNode, final Path archiveDir,
-        final Policies policies, final LogBufferAllocator buffers)
+        final Policies policies, final LogBufferAllocator buffers, final ReplyHostResolver replyHosts)
     {
+        this.replyHosts = replyHosts;
         this.buffers = buffers;
         this.policies = policies;
         this.byAction = byAction;
@@ -107,7 +110,7 @@ public final class ArchiveRequestGuard implements AuthorisationService
                 maxReplays = context.maxConcurrentReplays();
                 adapter = (FragmentHandler)ofConductor("controlSessionAdapter");
                 Reflection.field(adapter.getClass(), "fragmentAssembler")
-                    .set(adapter, new FragmentAssembler(this::onRequest));
+                    .set(adapter, new FragmentAssembler(this::onMessage));
                 return factory.newThread(task);
             }
             catch (final ReflectiveOperationException ex)
@@ -117,10 +120,39 @@ public final class ArchiveRequestGuard implements AuthorisationService
         };
     }
 
+    /** Wraps the archive conductor's idle strategy, so that it handles the requests that have waited for DNS. */
+    public IdleStrategy runWith(final IdleStrategy idleStrategy)
+    {
+        return new DutyCycleHook(replyHosts, idleStrategy);
+    }
+
     @Override
     public boolean isAuthorised(final int protocolId, final int actionId, final Object type, final byte[] principal)
     {
         return areArgumentsAllowed && byAction.isAuthorised(protocolId, actionId, type, principal);
+    }
+
+    private void onMessage(final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    {
+        final int templateId = header.wrap(buffer, offset).templateId();
+        if (isConnect(templateId) || isReplay(templateId))
+        {
+            replyHosts.submit(buffer, offset, length, frame, this::onRequest);
+        }
+        else
+        {
+            onRequest(buffer, offset, length, frame);
+        }
+    }
+
+    private static boolean isConnect(final int templateId)
+    {
+        return ConnectRequestDecoder.TEMPLATE_ID == templateId || AuthConnectRequestDecoder.TEMPLATE_ID == templateId;
+    }
+
+    private static boolean isReplay(final int templateId)
+    {
+        return ReplayRequestDecoder.TEMPLATE_ID == templateId || BoundedReplayRequestDecoder.TEMPLATE_ID == templateId;
     }
 
     /** Works on a copy, so that Aeron reads the very bytes that were checked. */
@@ -141,15 +173,14 @@ public final class ArchiveRequestGuard implements AuthorisationService
         }
         final int templateId = header.templateId();
         final long imageId = ((Image)frame.context()).correlationId();
-        if (ConnectRequestDecoder.TEMPLATE_ID == templateId || AuthConnectRequestDecoder.TEMPLATE_ID == templateId)
+        if (isConnect(templateId))
         {
             if (buffers.admitsRequest(imageId))
             {
                 forwardFiltered(request, length, frame);
             }
         }
-        else if (!isFromNode &&
-            (ReplayRequestDecoder.TEMPLATE_ID == templateId || BoundedReplayRequestDecoder.TEMPLATE_ID == templateId))
+        else if (!isFromNode && isReplay(templateId))
         {
             if (!buffers.admitsReplay(imageId))
             {

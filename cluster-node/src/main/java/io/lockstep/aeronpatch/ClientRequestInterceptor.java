@@ -10,6 +10,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -18,9 +19,9 @@ import java.lang.reflect.Field;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads the requests of clients before the consensus module does, on that module's thread. It filters their reply
- * channels, drops those whose replies would have no room, and leaves a command in its sender's buffer until it is
- * admitted to the log.
+ * Reads the requests of clients before the consensus module does, on that module's thread. It resolves and filters
+ * their reply channels, drops those whose replies would have no room, and leaves a command in its sender's buffer until
+ * it is admitted to the log.
  */
 public final class ClientRequestInterceptor
 {
@@ -30,6 +31,7 @@ public final class ClientRequestInterceptor
     private final LogBufferAllocator buffers;
     private final ReplyChannelFilter channelFilter;
     private final IngressLogonTracker logons;
+    private final ReplyHostResolver replyHosts;
 
     /** Decides when a command enters the log. A command that is not admitted is offered again. */
     public interface Admission
@@ -40,8 +42,9 @@ public final class ClientRequestInterceptor
 
     private ClientRequestInterceptor(
         final ControlledFragmentHandler ingress, final Admission admission, final LogBufferAllocator buffers,
-        final String members, final Long2ObjectHashMap<?> openSessionById)
+        final ReplyHostResolver replyHosts, final String members, final Long2ObjectHashMap<?> openSessionById)
     {
+        this.replyHosts = replyHosts;
         logons = new IngressLogonTracker(openSessionById, buffers);
         channelFilter = new ReplyChannelFilter(ClusterMember.ingressEndpoints(ClusterMember.parse(members)));
         this.buffers = buffers;
@@ -58,6 +61,7 @@ public final class ClientRequestInterceptor
         final ConsensusModule consensusModule,
         final Admission admission,
         final LogBufferAllocator buffers,
+        final ReplyHostResolver replyHosts,
         final UnaryOperator<ControlledFragmentHandler> filter)
     {
         try
@@ -67,20 +71,19 @@ public final class ClientRequestInterceptor
             final Field assembler = Reflection.field(adapter.getClass(), "udpFragmentAssembler");
             final ControlledFragmentHandler ingress = ((ControlledFragmentAssembler)assembler.get(adapter)).delegate();
             final ClientRequestInterceptor interceptor = new ClientRequestInterceptor(
-                filter.apply(ingress), admission, buffers, consensusModule.context().clusterMembers(),
+                filter.apply(ingress), admission, buffers, replyHosts, consensusModule.context().clusterMembers(),
                 (Long2ObjectHashMap<?>)Reflection.read(Reflection.read(agent, "sessionManager"), "sessionByIdMap"));
             assembler.set(adapter, new ControlledFragmentAssembler(interceptor::onIngress));
 
             ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->
             {
-                if (!interceptor.isQuery(buffer, offset))
+                if (interceptor.isQuery(buffer, offset))
+                {
+                    interceptor.forwardWithReplyChannel(buffer, offset, length, frame, next);
+                }
+                else
                 {
                     next.onFragment(buffer, offset, length, frame);
-                }
-                else if (buffers.admitsRequest(imageId(frame)))
-                {
-                    final DirectBuffer query = interceptor.channelFilter.filterRequest(buffer, offset, length);
-                    next.onFragment(query, 0, query.capacity(), frame);
                 }
             });
         }
@@ -101,14 +104,24 @@ public final class ClientRequestInterceptor
         }
         if (SessionConnectRequestDecoder.TEMPLATE_ID == templateId)
         {
-            if (!buffers.admitsRequest(imageId(frame)))
-            {
-                return ControlledFragmentHandler.Action.CONTINUE;
-            }
-            final DirectBuffer request = channelFilter.filterRequest(buffer, offset, length);
-            return ingress.onFragment(request, 0, request.capacity(), frame);
+            // Aeron never aborts a connect request, so its action can be ignored.
+            forwardWithReplyChannel(buffer, offset, length, frame, ingress::onFragment);
+            return ControlledFragmentHandler.Action.CONTINUE;
         }
         return ingress.onFragment(buffer, offset, length, frame);
+    }
+
+    private void forwardWithReplyChannel(
+        final DirectBuffer buffer, final int offset, final int length, final Header frame, final FragmentHandler next)
+    {
+        replyHosts.submit(buffer, offset, length, frame, (resolved, resolvedOffset, resolvedLength, resolvedFrame) ->
+        {
+            if (buffers.admitsRequest(imageId(resolvedFrame)))
+            {
+                final DirectBuffer request = channelFilter.filterRequest(resolved, resolvedOffset, resolvedLength);
+                next.onFragment(request, 0, request.capacity(), resolvedFrame);
+            }
+        });
     }
 
     private static long imageId(final Header frame)

@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.net.InetSocketAddress;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -76,11 +75,10 @@ public final class LogBufferAllocator implements LogFactory
     private UdpChannel newestChannel;
     private int newestStreamId;
 
-    public LogBufferAllocator(
-        final File aeronDir, final Collection<String> memberHosts, final NameLookupLimiter otherHosts)
+    public LogBufferAllocator(final File aeronDir, final MemberAddressTracker members)
     {
         this(new LogBufferBudget(nearestExisting(aeronDir).getTotalSpace(),
-            () -> freeBytes(aeronDir), MAX_BUFFERS), new MemberAddressTracker(memberHosts, otherHosts));
+            () -> freeBytes(aeronDir), MAX_BUFFERS), members);
     }
 
     LogBufferAllocator(final LogBufferBudget budget, final MemberAddressTracker members)

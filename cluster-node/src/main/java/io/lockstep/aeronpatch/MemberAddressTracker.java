@@ -7,22 +7,35 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Learns the members' addresses as the media driver resolves their hosts. It thus follows a member that moves, and
- * never blocks on a lookup of its own. Thread-safe.
+ * Resolves host names for the media driver, and remembers the members' addresses. It thus follows a member that moves.
+ * <p>
+ * All requests to the driver wait behind a lookup, including those of an election. So only the first lookup of a member
+ * may block. If a later one is slow, the driver gets the last known address, and the lookup ends in the background.
+ * The driver resolves a member again for as long as it cannot reach it. Thread-safe.
  */
-final class MemberAddressTracker extends DefaultNameResolver
+public final class MemberAddressTracker extends DefaultNameResolver
 {
-    private final Map<String, InetAddress> addressByHost = new ConcurrentHashMap<>();
-    private final Set<String> hosts;
-    private final NameLookupLimiter otherHosts;
+    private static final long MAX_WAIT_MS = 20;
 
-    MemberAddressTracker(final Collection<String> memberHosts, final NameLookupLimiter otherHosts)
+    private final Map<String, InetAddress> addressByHost = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<InetAddress>> latestLookupByHost = new ConcurrentHashMap<>();
+    private final Set<String> hosts;
+    private final AsyncNameResolver names;
+
+    public MemberAddressTracker(final Collection<String> memberHosts)
     {
-        this.otherHosts = otherHosts;
+        this(memberHosts, new AsyncNameResolver());
+    }
+
+    MemberAddressTracker(final Collection<String> memberHosts, final AsyncNameResolver names)
+    {
+        this.names = names;
         // Aeron resolves an IPv6 address without its brackets.
         hosts = memberHosts.stream().map((host) -> host.replaceAll("[\\[\\]]", "")).collect(Collectors.toSet());
     }
@@ -30,16 +43,44 @@ final class MemberAddressTracker extends DefaultNameResolver
     @Override
     public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution)
     {
-        if (!hosts.contains(name))
+        if (!isMemberHost(name))
         {
-            return otherHosts.resolve(name);
+            return name.endsWith(ReplyHostResolver.UNKNOWN_SUFFIX) ? null : names.resolve(name);
         }
-        final InetAddress address = super.resolve(name, uriParamName, isReResolution);
+        return AsyncNameResolver.isIpAddress(name) ? remember(name, names.resolve(name)) : resolveMember(name);
+    }
+
+    private InetAddress resolveMember(final String name)
+    {
+        final CompletableFuture<InetAddress> previous = latestLookupByHost.get(name);
+        if (null != previous && !previous.isDone())
+        {
+            return addressByHost.get(name);
+        }
+        final CompletableFuture<InetAddress> lookup =
+            names.resolveAsync(name).thenApply((address) -> remember(name, address));
+        latestLookupByHost.put(name, lookup);
+        return null == previous ? lookup.join() :
+            lookup.copy().completeOnTimeout(addressByHost.get(name), MAX_WAIT_MS, TimeUnit.MILLISECONDS).join();
+    }
+
+    private InetAddress remember(final String name, final InetAddress address)
+    {
         if (null != address)
         {
             addressByHost.put(name, address);
         }
         return address;
+    }
+
+    AsyncNameResolver names()
+    {
+        return names;
+    }
+
+    boolean isMemberHost(final String name)
+    {
+        return hosts.contains(name);
     }
 
     boolean isMember(final InetSocketAddress address)

@@ -1,7 +1,6 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.ChannelUri;
-import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.driver.Configuration;
 import io.aeron.logbuffer.FrameDescriptor;
 import org.agrona.BitUtil;
@@ -9,8 +8,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -41,8 +38,6 @@ import static io.aeron.CommonContext.TTL_PARAM_NAME;
  */
 final class ReplyChannelFilter
 {
-    /** A request may omit the lengths of its last fields, which its decoder then reads from the padding. */
-    private static final int PADDING = 32;
     /** A lingering publication keeps its buffers. This is Aeron's default. */
     private static final long MAX_LINGER_NS = TimeUnit.SECONDS.toNanos(5);
     /** The URI parameters that are always kept. They say how the client is reached, and cost the node no memory. */
@@ -61,33 +56,11 @@ final class ReplyChannelFilter
         minMtu = BitUtil.align(MIN_MTU + endpoints.length(), FrameDescriptor.FRAME_ALIGNMENT);
     }
 
-    /**
-     * Copies a request of Aeron Cluster or Aeron Archive whose first field of variable length is a reply channel.
-     *
-     * @throws IndexOutOfBoundsException if that field exceeds the request.
-     */
+    /** Copies a {@link ReplyChannelRequest}, with its channel filtered. */
     UnsafeBuffer filterRequest(final DirectBuffer buffer, final int offset, final int length)
     {
-        final UnsafeBuffer request = new UnsafeBuffer(new byte[length + PADDING]);
-        request.putBytes(0, buffer, offset, length);
-        final int lengthOffset =
-            MessageHeaderDecoder.ENCODED_LENGTH + new MessageHeaderDecoder().wrap(request, 0).blockLength();
-        final int askedLength = request.getInt(lengthOffset, ByteOrder.LITTLE_ENDIAN);
-        final int begin = lengthOffset + Integer.BYTES;
-        if (askedLength < 0 || askedLength > request.capacity() - begin)
-        {
-            throw new IndexOutOfBoundsException("reply channel of length " + askedLength + " in " + length + " bytes");
-        }
-        final byte[] channel =
-            filter(request.getStringWithoutLengthAscii(begin, askedLength)).getBytes(StandardCharsets.US_ASCII);
-
-        final int restLength = request.capacity() - begin - askedLength;
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[begin + channel.length + restLength]);
-        copy.putBytes(0, request, 0, lengthOffset);
-        copy.putInt(lengthOffset, channel.length, ByteOrder.LITTLE_ENDIAN);
-        copy.putBytes(begin, channel);
-        copy.putBytes(begin + channel.length, request, begin + askedLength, restLength);
-        return copy;
+        final ReplyChannelRequest request = new ReplyChannelRequest(buffer, offset, length);
+        return request.withChannel(filter(request.channel()));
     }
 
     /** A channel that is no URI stays as it is, so that Aeron rejects it in its own words. */

@@ -3,7 +3,6 @@ package io.lockstep.node;
 import io.aeron.Aeron;
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
-import io.aeron.Counter;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
@@ -11,7 +10,6 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
@@ -26,10 +24,11 @@ import io.lockstep.aeronpatch.DriverTimeoutExtender;
 import io.lockstep.aeronpatch.ErrorClassifier;
 import io.lockstep.aeronpatch.LogBufferAllocator;
 import io.lockstep.aeronpatch.LogPositionReader;
-import io.lockstep.aeronpatch.NameLookupLimiter;
+import io.lockstep.aeronpatch.MemberAddressTracker;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
+import io.lockstep.aeronpatch.ReplyHostResolver;
 import io.lockstep.aeronpatch.SetupFrameResender;
 import io.lockstep.aeronpatch.TakeoverHeartbeatSender;
 import io.lockstep.aeronpatch.TermEndCache;
@@ -111,7 +110,7 @@ final class NodeContexts implements StorageContext
     private final File aeronDir;
     private final File archiveDir;
     private final File clusterDir;
-    private final NameLookupLimiter nameLookups;
+    private final MemberAddressTracker members;
     private final LogBufferAllocator buffers;
 
     NodeContexts(
@@ -143,9 +142,9 @@ final class NodeContexts implements StorageContext
         aeronDir = new File(configuration.aeronDirectoryName());
         archiveDir = configuration.dataDir().resolve(ARCHIVE_FOLDER).toFile();
         clusterDir = configuration.dataDir().resolve(CLUSTER_FOLDER).toFile();
-        nameLookups = new NameLookupLimiter(configuration.peers().leaderTimeout().toNanos());
-        buffers = new LogBufferAllocator(
-            aeronDir, configuration.members().stream().map(NodeConfiguration.Member::host).toList(), nameLookups);
+        members = new MemberAddressTracker(
+            configuration.members().stream().map(NodeConfiguration.Member::host).toList());
+        buffers = new LogBufferAllocator(aeronDir, members);
     }
 
     LogBufferAllocator buffers()
@@ -229,7 +228,8 @@ final class NodeContexts implements StorageContext
     {
         final Archive.Context context = VerifyingReplayBuffer.install(new Archive.Context(), isDedicated());
         final ArchiveRequestGuard guard = new ArchiveRequestGuard(
-            ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), policies, buffers);
+            ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), policies, buffers,
+            new ReplyHostResolver(members, wakeups::wakeAll));
         final Supplier<IdleStrategy> idleStrategy =
             () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
@@ -249,7 +249,7 @@ final class NodeContexts implements StorageContext
             .threadFactory(guard.installingBefore(watch.threadFactory("archive")))
             .recorderThreadFactory(watch.threadFactory("recorder"))
             .replayerThreadFactory(watch.threadFactory("replayer"))
-            .idleStrategySupplier(idleStrategy)
+            .idleStrategySupplier(() -> guard.runWith(idleStrategy.get()))
             .recorderIdleStrategySupplier(idleStrategy)
             .replayerIdleStrategySupplier(idleStrategy)
             .fileSyncLevel(configuration.profile().fileSyncLevel())
@@ -329,9 +329,6 @@ final class NodeContexts implements StorageContext
         final ConsensusModule consensusModule = ConsensusModule.launch(clock.configure(consensusModule(featureLevel)));
         DriverTimeoutExtender.extend(consensusModule.context().aeron());
         TakeoverHeartbeatSender.install(consensusModule, wakeups.awaitingDriver());
-        final Counter electionState = consensusModule.context().electionStateCounter();
-        consensusTasks.runDuringElections(
-            electionState, () -> nameLookups.isElectionOpen(ElectionState.CLOSED.code() != electionState.getPlain()));
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;
@@ -345,9 +342,11 @@ final class NodeContexts implements StorageContext
         final IngressFlowController flow = new IngressFlowController(
             new LogPositionReader(consensusModule)::appendedPosition,
             consensusModule.context().commitPositionCounter()::getPlain, appliedPosition, System::nanoTime);
+        final ReplyHostResolver replyHosts = new ReplyHostResolver(members, wakeups::wakeAll);
         ClientRequestInterceptor.install(
             consensusModule, (imageId, length) -> throttle.admit(imageId, length) && flow.admit(imageId, length),
-            buffers, (ingress) -> new ProofFilter(suspects, ingress));
+            buffers, replyHosts, (ingress) -> new ProofFilter(suspects, ingress));
+        consensusTasks.runAfterEachCycle(replyHosts);
         consensusTasks.runAfterEachCycle(flow);
         wakeups.pollWhile(() -> flow.hasHeld() || throttle.isEnabled());
     }

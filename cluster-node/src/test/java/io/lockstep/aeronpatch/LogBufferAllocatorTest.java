@@ -211,7 +211,7 @@ class LogBufferAllocatorTest
     private void start(final String memberHost)
     {
         allocator = new LogBufferAllocator(new LogBufferBudget(1024 * MIB, this::readFreeBytes, MAX_COUNT),
-            new MemberAddressTracker(List.of(memberHost), new NameLookupLimiter(Long.MAX_VALUE)));
+            new MemberAddressTracker(List.of(memberHost)));
         nodeDriver = MediaDriver.launch(allocator.install(driver("node")));
         clientDriver = MediaDriver.launch(driver("client"));
         node = connect(nodeDriver);

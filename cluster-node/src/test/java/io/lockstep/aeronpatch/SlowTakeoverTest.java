@@ -24,12 +24,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 import static io.lockstep.aeronpatch.Reflection.field;
 import static io.lockstep.aeronpatch.Reflection.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A leader needs longer than the leader timeout to open the reply channels of its sessions. */
@@ -41,8 +39,6 @@ class SlowTakeoverTest
     private static final int SESSIONS = 16;
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration TIME_PER_CHANNEL = Duration.ofMillis(150);
-    private static final String CLIENT_HOST = "localhost";
-    private static final String NAMED_CHANNEL = "term-length=128k|endpoint=" + CLIENT_HOST + ":0";
 
     private final CompletableFuture<Takeover> firstTakeover = new CompletableFuture<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
@@ -90,27 +86,6 @@ class SlowTakeoverTest
     }
 
     @Test
-    void shouldKeepALeaderAlthoughTheNameOfAClientNeverResolves() throws Exception
-    {
-        new TestTrading(cluster.connect(TestPrincipals.GATEWAY, NAMED_CHANNEL)).stateHash();
-        final CompletableFuture<Void> stuckLookup = stallLookupsOfTheName();
-
-        assertKeepsLeading(failOver(Duration.ZERO));
-        assertTrue(stuckLookup.isDone());
-    }
-
-    @Test
-    void shouldAdmitOtherClientsWhileTheNameOfOneNeverResolves() throws Exception
-    {
-        final CompletableFuture<Void> stuckLookup = stallLookupsOfTheName();
-
-        assertFalse(cluster.connect(TestPrincipals.GATEWAY, NAMED_CHANNEL).isConnected());
-
-        assertTrue(stuckLookup.isDone());
-        Await.until("another client logs on", () -> cluster.connect(TestPrincipals.GATEWAY).isConnected());
-    }
-
-    @Test
     void shouldAbandonALeaderThatIsStuck() throws Exception
     {
         cluster.connect(TestPrincipals.GATEWAY);
@@ -120,27 +95,6 @@ class SlowTakeoverTest
         final long electionCount = follower.electionCounter().get();
 
         Await.until("the follower starts an election", () -> follower.electionCounter().get() > electionCount);
-    }
-
-    /** Returns a future that completes when a node begins such a lookup. */
-    private CompletableFuture<Void> stallLookupsOfTheName() throws ReflectiveOperationException
-    {
-        final CompletableFuture<Void> stuckLookup = new CompletableFuture<>();
-        final Function<String, InetAddress> dns = (name) ->
-        {
-            if (CLIENT_HOST.equals(name))
-            {
-                stuckLookup.complete(null);
-                testEnded.join();
-            }
-            return DefaultNameResolver.INSTANCE.resolve(name, "", false);
-        };
-        for (int nodeId = 0; nodeId < NODES; nodeId++)
-        {
-            final Object limiter = read(driver(nodeId).context().nameResolver(), "otherHosts");
-            field(NameLookupLimiter.class, "dns").set(limiter, dns);
-        }
-        return stuckLookup;
     }
 
     private Takeover failOver(final Duration timePerChannel) throws Exception

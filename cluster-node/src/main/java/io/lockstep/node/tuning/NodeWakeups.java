@@ -123,6 +123,12 @@ public final class NodeWakeups
         return new PollingRequester(group, new BackoffIdleStrategy(0, 0, MIN_DRIVER_WAIT_NS, RETRY_NS));
     }
 
+    /** Any thread may call it. */
+    public void wakeAll()
+    {
+        group.startPolling();
+    }
+
     public void onLaunched(final ConsensusModule consensusModule)
     {
         log = new LogPositionReader(consensusModule);

@@ -1,0 +1,77 @@
+package io.lockstep.aeronpatch;
+
+import io.lockstep.testing.Await;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class MemberAddressTrackerTest
+{
+    private static final String MEMBER = "node.test";
+
+    private final AtomicInteger lookupCount = new AtomicInteger();
+    private final CompletableFuture<InetAddress> firstAnswer = new CompletableFuture<>();
+    private final CompletableFuture<InetAddress> laterAnswer = new CompletableFuture<>();
+    private final MemberAddressTracker tracker = new MemberAddressTracker(List.of(MEMBER),
+        new AsyncNameResolver((name) -> (0 == lookupCount.getAndIncrement() ? firstAnswer : laterAnswer).join()));
+
+    @AfterEach
+    void endLookups()
+    {
+        firstAnswer.complete(null);
+        laterAnswer.complete(null);
+    }
+
+    @Test
+    void shouldGiveTheLastKnownAddressUntilASlowLookupEnds() throws UnknownHostException
+    {
+        final InetAddress oldAddress = InetAddress.getByName("127.0.0.2");
+        final InetAddress newAddress = InetAddress.getByName("127.0.0.3");
+        firstAnswer.complete(oldAddress);
+        assertEquals(oldAddress, resolve(MEMBER));
+
+        assertEquals(oldAddress, resolve(MEMBER));
+        assertEquals(oldAddress, resolve(MEMBER));
+        Await.until("the slow lookup has begun", () -> lookupCount.get() > 1);
+        assertEquals(2, lookupCount.get());
+
+        laterAnswer.complete(newAddress);
+        Await.until("the member has moved", () -> newAddress.equals(resolve(MEMBER)));
+        assertTrue(tracker.isMember(new InetSocketAddress(newAddress, 1)));
+        assertFalse(tracker.isMember(new InetSocketAddress(oldAddress, 1)));
+    }
+
+    @Test
+    void shouldNotWaitAgainForAMemberThatWasUnknown()
+    {
+        firstAnswer.complete(null);
+        assertNull(resolve(MEMBER));
+
+        assertNull(resolve(MEMBER));
+    }
+
+    @Test
+    void shouldRejectAMarkedNameWithoutALookup()
+    {
+        assertNull(resolve("firm.test.invalid"));
+        assertEquals(0, lookupCount.get());
+    }
+
+    private InetAddress resolve(final String name)
+    {
+        return tracker.resolve(name, "endpoint", false);
+    }
+}

@@ -1,0 +1,149 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.Image;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
+import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
+import io.aeron.driver.DefaultNameResolver;
+import io.aeron.logbuffer.Header;
+import io.aeron.protocol.DataHeaderFlyweight;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+@Timeout(30)
+class ReplyHostResolverTest
+{
+    private static final String UDP = "aeron:udp?endpoint=";
+    private static final Map<String, String> ADDRESS_BY_NAME =
+        Map.of("firm.test", "127.0.0.2", "six.test", "::1", "slow.test", "127.0.0.3");
+
+    private final CompletableFuture<Void> slowAnswer = new CompletableFuture<>();
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final ReplyHostResolver resolver = new ReplyHostResolver(
+        new MemberAddressTracker(List.of("node.test"), new AsyncNameResolver(this::lookUp)), wakeUps::release);
+    private final Image sender = (Image)UnsafeApi.allocateInstance(Image.class);
+    private final List<String> forwarded = new ArrayList<>();
+
+    @AfterEach
+    void endLookups()
+    {
+        slowAnswer.complete(null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "firm.test:1, 127.0.0.2:1",
+        "six.test:1, [0:0:0:0:0:0:0:1]:1",
+        "unknown.test:1, unknown.test.invalid:1",
+        "10.0.0.256:1, 10.0.0.256.invalid:1"})
+    void shouldReplaceAName(final String asked, final String granted) throws InterruptedException
+    {
+        submit(UDP + asked, 0);
+        awaitLookups(1);
+
+        assertEquals(List.of(UDP + granted), forwarded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {UDP + "10.0.0.1:1", UDP + "[::1]:1", UDP + "node.test:1", UDP + "x", "aeron:ipc", "no URI"})
+    void shouldForwardAtOnceWhatNeedsNoLookup(final String channel)
+    {
+        submit(channel, 0);
+
+        assertEquals(List.of(channel), forwarded);
+    }
+
+    @Test
+    void shouldLetOtherNamesPassASlowOne() throws InterruptedException
+    {
+        submit(UDP + "slow.test:1", 0);
+        submit(UDP + "firm.test:1", 0);
+        awaitLookups(1);
+        slowAnswer.complete(null);
+        awaitLookups(1);
+
+        assertEquals(List.of(UDP + "127.0.0.2:1", UDP + "127.0.0.3:1"), forwarded);
+    }
+
+    @Test
+    void shouldDropTheRequestOfAClosedImage() throws InterruptedException, ReflectiveOperationException
+    {
+        submit(UDP + "firm.test:1", 0);
+        Reflection.field(Image.class, "isClosed").set(sender, true);
+        awaitLookups(1);
+
+        assertEquals(List.of(), forwarded);
+    }
+
+    @Test
+    void shouldRejectANameWhileTheLookupsAreAtTheirLimit() throws InterruptedException
+    {
+        submit(UDP + "slow.test:1", (ReplyHostResolver.MAX_LOOKUPS - 2) * ReplyHostResolver.BYTES_PER_LOOKUP);
+        submit(UDP + "slow.test:2", 0);
+
+        submit(UDP + "firm.test:1", 0);
+        assertEquals(List.of(UDP + "firm.test.invalid:1"), forwarded);
+
+        slowAnswer.complete(null);
+        awaitLookups(2);
+        forwarded.clear();
+        submit(UDP + "firm.test:1", 0);
+        awaitLookups(1);
+        assertEquals(List.of(UDP + "127.0.0.2:1"), forwarded);
+    }
+
+    private void submit(final String channel, final int credentialsLength)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + new SessionConnectRequestEncoder()
+            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).responseChannel(channel)
+            .putEncodedCredentials(new byte[credentialsLength], 0, credentialsLength).encodedLength();
+        final Header header =
+            new Header(0, 0, sender).buffer(new UnsafeBuffer(new byte[DataHeaderFlyweight.HEADER_LENGTH]));
+
+        resolver.submit(buffer, 0, length, header, (request, offset, requestLength, frame) ->
+        {
+            assertSame(sender, frame.context());
+            forwarded.add(new SessionConnectRequestDecoder()
+                .wrapAndApplyHeader(request, offset, new MessageHeaderDecoder()).responseChannel());
+        });
+
+        // Aeron reuses both.
+        buffer.setMemory(0, length, (byte)0);
+        header.context(null);
+    }
+
+    private void awaitLookups(final int count) throws InterruptedException
+    {
+        wakeUps.acquire(count);
+        resolver.run();
+    }
+
+    private InetAddress lookUp(final String name)
+    {
+        if ("slow.test".equals(name))
+        {
+            slowAnswer.join();
+        }
+        final String address = ADDRESS_BY_NAME.get(name);
+        return null == address ? null : DefaultNameResolver.INSTANCE.resolve(address, "", false);
+    }
+}
