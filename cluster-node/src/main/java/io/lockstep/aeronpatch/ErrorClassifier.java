@@ -31,10 +31,13 @@ public final class ErrorClassifier
     /**
      * Whether the service container has failed to join the log. It does not try again, and the consensus module waits
      * for it forever. Only a restart of the node ends that.
+     * <p>
+     * Call it from the error handler. An error that is reported from within the join, such as that of one session's
+     * reply channel, has not ended the join.
      */
     public static boolean isFailedJoin(final Throwable serviceError)
     {
-        return isThrownIn("joinActiveLog", serviceError);
+        return isThrownIn("joinActiveLog", serviceError) && !isThrownIn("joinActiveLog", new Throwable());
     }
 
     /**

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,7 +49,7 @@ class SlowDnsTest
     void limitTheOutage()
     {
         // A node whose driver is blocked cannot be closed, so a failed test would never end.
-        dnsRecovered.completeOnTimeout(null, 100, TimeUnit.SECONDS);
+        dnsRecovered.completeOnTimeout(null, 45, TimeUnit.SECONDS);
     }
 
     @AfterEach
@@ -106,7 +107,7 @@ class SlowDnsTest
     void shouldReplyAlthoughTheServiceFailedToOpenTheReplyChannel() throws Exception
     {
         start(1);
-        final Thread service = ((AgentRunner)read(read(cluster.node(0), "container"), "serviceAgentRunner")).thread();
+        final Thread service = serviceThread(0);
         final AtomicBoolean hasFailed = new AtomicBoolean();
         replaceDns((name) -> SlowJoinTest.isIn(service, "onSessionOpen") && !hasFailed.getAndSet(true) ?
             null : resolve(name));
@@ -118,6 +119,41 @@ class SlowDnsTest
 
         assertTrue(hasFailed.get());
         assertEquals(sessionId, client.sessionId());
+    }
+
+    @Test
+    void shouldKeepALeaderWhoseServiceFailsToOpenAReplyChannel() throws Exception
+    {
+        final int oldLeaderId = start(3);
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).stateHash();
+        final List<Thread> services = List.of(serviceThread(0), serviceThread(1), serviceThread(2));
+        final AtomicBoolean hasFailed = new AtomicBoolean();
+        replaceDns((name) ->
+        {
+            if (services.stream().anyMatch(SlowDnsTest::isOpeningAReplyChannelAtAJoin))
+            {
+                hasFailed.set(true);
+                return null;
+            }
+            return resolve(name);
+        });
+
+        cluster.kill(oldLeaderId);
+        final int leaderId = cluster.awaitReady();
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).stateHash();
+
+        assertTrue(hasFailed.get());
+        assertFalse(cluster.node(leaderId).hasFailed());
+    }
+
+    private static boolean isOpeningAReplyChannelAtAJoin(final Thread service)
+    {
+        return SlowJoinTest.isIn(service, "joinActiveLog") && SlowJoinTest.isIn(service, "addPublication");
+    }
+
+    private Thread serviceThread(final int nodeId) throws ReflectiveOperationException
+    {
+        return ((AgentRunner)read(read(cluster.node(nodeId), "container"), "serviceAgentRunner")).thread();
     }
 
     /** Returns the leader's id. */
