@@ -14,6 +14,8 @@ import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * A FIFO queue of replies for a back-pressured session. They are sent between commands.
  * <p>
@@ -25,6 +27,9 @@ public final class ReplyBacklog
     /** Large enough for the reports of one order with 100,000 fills. */
     public static final int MAX_BYTES = 32 * 1024 * 1024;
 
+    /** The driver logs each failed attempt to add the publication. */
+    static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
     private static final int FIRST_BYTES = 64 * 1024;
 
     private final ExpandableRingBuffer queue = new ExpandableRingBuffer(FIRST_BYTES, MAX_BYTES, true);
@@ -34,6 +39,8 @@ public final class ReplyBacklog
     private final ClientSession session;
     private long registrationId = Aeron.NULL_VALUE;
     private Publication publication;
+    private boolean hasFailed;
+    private long failedNs;
 
     public ReplyBacklog(final ClientSession session)
     {
@@ -62,11 +69,11 @@ public final class ReplyBacklog
     }
 
     /** Sends queued replies without blocking. Returns the number of bytes dequeued. */
-    public int send(final Cluster cluster, final long leadershipTermId)
+    public int send(final Cluster cluster, final long leadershipTermId, final long nowNs)
     {
         if (null == publication || publication.isClosed())
         {
-            connect(cluster.aeron());
+            connect(cluster.aeron(), nowNs);
         }
         if (null == publication)
         {
@@ -78,8 +85,12 @@ public final class ReplyBacklog
         return sizeBefore - queue.size();
     }
 
-    private void connect(final Aeron aeron)
+    private void connect(final Aeron aeron, final long nowNs)
     {
+        if (hasFailed && nowNs - failedNs < RETRY_INTERVAL_NS)
+        {
+            return;
+        }
         if (Aeron.NULL_VALUE == registrationId)
         {
             registrationId = aeron.asyncAddPublication(session.responseChannel(), session.responseStreamId());
@@ -90,8 +101,10 @@ public final class ReplyBacklog
         }
         catch (final RegistrationException ex)
         {
-            // The client's response channel is invalid. Its replies stay queued until the backlog overflows.
+            // The replies stay queued until a retry succeeds or the backlog overflows.
             registrationId = Aeron.NULL_VALUE;
+            hasFailed = true;
+            failedNs = nowNs;
         }
         if (null != publication)
         {

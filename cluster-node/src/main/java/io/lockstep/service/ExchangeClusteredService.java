@@ -340,7 +340,7 @@ public final class ExchangeClusteredService implements DeferringService
     @Override
     public int doBackgroundWork(final long nowNs)
     {
-        return recording.publish(nowNs) + egress.sendWaiting(events.leadershipTermId()) +
+        return recording.publish(nowNs) + egress.sendWaiting(events.leadershipTermId(), nowNs) +
             closeNotifier.send(cluster, nowNs);
     }
 

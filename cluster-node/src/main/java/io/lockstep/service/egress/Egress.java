@@ -168,7 +168,7 @@ public class Egress
     }
 
     /** Sends queued replies without blocking. Called between commands. Returns the number of bytes sent. */
-    public int sendWaiting(final long leadershipTermId)
+    public int sendWaiting(final long leadershipTermId, final long nowNs)
     {
         int sent = 0;
         for (int i = behind.size() - 1; i >= 0; i--)
@@ -180,7 +180,7 @@ public class Egress
             }
             else
             {
-                sent += session.backlog().send(cluster, leadershipTermId);
+                sent += session.backlog().send(cluster, leadershipTermId, nowNs);
                 if (!session.isBehind())
                 {
                     behind.remove(i);
