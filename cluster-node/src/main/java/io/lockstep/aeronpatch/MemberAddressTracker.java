@@ -15,16 +15,21 @@ import java.util.stream.Collectors;
 /**
  * Resolves host names for the media driver, and remembers the members' addresses. It thus follows a member that moves.
  * <p>
- * All requests to the driver wait behind a lookup, including those of an election. So only the first lookup of a member
- * may block. If a later one is slow, the driver gets the last known address, and the lookup ends in the background.
- * The driver resolves a member again for as long as it cannot reach it. Thread-safe.
+ * All requests to the driver wait behind a lookup, including those of an election. So only a member's first lookup has
+ * no timeout. If a later one is slow, the driver gets the last known address, and the lookup ends in the background.
+ * The driver resolves a member again for as long as it cannot reach it.
+ * <p>
+ * Other names come from the sessions that an earlier release has logged. See {@link ReplyHostResolver}. Thread-safe.
  */
 public final class MemberAddressTracker extends DefaultNameResolver
 {
-    private static final long MAX_WAIT_MS = 20;
+    private static final long KNOWN_MEMBER_TIMEOUT_MS = 20;
+    /** A request may wait behind one other, and both must end within Aeron's driver timeout of 10 s. */
+    private static final long OTHER_HOST_TIMEOUT_MS = 4_000;
 
     private final Map<String, InetAddress> addressByHost = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<InetAddress>> latestLookupByHost = new ConcurrentHashMap<>();
+    private final Set<String> pendingOtherHosts = ConcurrentHashMap.newKeySet();
     private final Set<String> hosts;
     private final AsyncNameResolver names;
 
@@ -43,11 +48,21 @@ public final class MemberAddressTracker extends DefaultNameResolver
     @Override
     public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution)
     {
-        if (!isMemberHost(name))
+        if (AsyncNameResolver.isIpAddress(name))
         {
-            return name.endsWith(ReplyHostResolver.UNKNOWN_SUFFIX) ? null : names.resolve(name);
+            return isMemberHost(name) ? remember(name, names.resolve(name)) : names.resolve(name);
         }
-        return AsyncNameResolver.isIpAddress(name) ? remember(name, names.resolve(name)) : resolveMember(name);
+        return isMemberHost(name) ? resolveMember(name) : resolveOtherHost(name);
+    }
+
+    private InetAddress resolveOtherHost(final String name)
+    {
+        if (name.endsWith(NamedChannel.UNKNOWN_SUFFIX) || !pendingOtherHosts.add(name))
+        {
+            return null;
+        }
+        return await(names.resolveAsync(name).whenComplete((address, ex) -> pendingOtherHosts.remove(name)),
+            OTHER_HOST_TIMEOUT_MS, null);
     }
 
     private InetAddress resolveMember(final String name)
@@ -60,8 +75,13 @@ public final class MemberAddressTracker extends DefaultNameResolver
         final CompletableFuture<InetAddress> lookup =
             names.resolveAsync(name).thenApply((address) -> remember(name, address));
         latestLookupByHost.put(name, lookup);
-        return null == previous ? lookup.join() :
-            lookup.copy().completeOnTimeout(addressByHost.get(name), MAX_WAIT_MS, TimeUnit.MILLISECONDS).join();
+        return null == previous ? lookup.join() : await(lookup, KNOWN_MEMBER_TIMEOUT_MS, addressByHost.get(name));
+    }
+
+    private static InetAddress await(
+        final CompletableFuture<InetAddress> lookup, final long timeoutMs, final InetAddress fallback)
+    {
+        return lookup.copy().completeOnTimeout(fallback, timeoutMs, TimeUnit.MILLISECONDS).join();
     }
 
     private InetAddress remember(final String name, final InetAddress address)

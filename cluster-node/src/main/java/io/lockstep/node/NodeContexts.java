@@ -229,7 +229,7 @@ final class NodeContexts implements StorageContext
         final Archive.Context context = VerifyingReplayBuffer.install(new Archive.Context(), isDedicated());
         final ArchiveRequestGuard guard = new ArchiveRequestGuard(
             ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), policies, buffers,
-            new ReplyHostResolver(members, wakeups::wakeAll));
+            ReplyHostResolver.ofArchive(members, wakeups::wakeAll));
         final Supplier<IdleStrategy> idleStrategy =
             () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
@@ -342,7 +342,7 @@ final class NodeContexts implements StorageContext
         final IngressFlowController flow = new IngressFlowController(
             new LogPositionReader(consensusModule)::appendedPosition,
             consensusModule.context().commitPositionCounter()::getPlain, appliedPosition, System::nanoTime);
-        final ReplyHostResolver replyHosts = new ReplyHostResolver(members, wakeups::wakeAll);
+        final ReplyHostResolver replyHosts = ReplyHostResolver.ofCluster(members, wakeups::wakeAll);
         ClientRequestInterceptor.install(
             consensusModule, (imageId, length) -> throttle.admit(imageId, length) && flow.admit(imageId, length),
             buffers, replyHosts, (ingress) -> new ProofFilter(suspects, ingress));

@@ -64,6 +64,18 @@ class MemberAddressTrackerTest
     }
 
     @Test
+    void shouldGiveUpOnASlowOtherHostUntilItsLookupEnds()
+    {
+        assertNull(resolve("firm.test"));
+        assertNull(resolve("firm.test"));
+        assertEquals(1, lookupCount.get());
+
+        firstAnswer.complete(InetAddress.getLoopbackAddress());
+        laterAnswer.complete(InetAddress.getLoopbackAddress());
+        Await.until("the name is known", () -> InetAddress.getLoopbackAddress().equals(resolve("firm.test")));
+    }
+
+    @Test
     void shouldRejectAMarkedNameWithoutALookup()
     {
         assertNull(resolve("firm.test.invalid"));

@@ -1,5 +1,6 @@
 package io.lockstep.aeronpatch;
 
+import io.aeron.ChannelUri;
 import io.aeron.Image;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
@@ -33,14 +34,15 @@ class ReplyHostResolverTest
 {
     private static final String UDP = "aeron:udp?endpoint=";
     private static final Map<String, String> ADDRESS_BY_NAME =
-        Map.of("firm.test", "127.0.0.2", "six.test", "::1", "slow.test", "127.0.0.3");
+        Map.of("firm.test", "127.0.0.2", "six.test", "::1", "slow.test", "127.0.0.3", "node.test", "127.0.0.4");
 
     private final CompletableFuture<Void> slowAnswer = new CompletableFuture<>();
     private final Semaphore wakeUps = new Semaphore(0);
-    private final ReplyHostResolver resolver = new ReplyHostResolver(
-        new MemberAddressTracker(List.of("node.test"), new AsyncNameResolver(this::lookUp)), wakeUps::release);
+    private final MemberAddressTracker members =
+        new MemberAddressTracker(List.of("node.test"), new AsyncNameResolver(this::lookUp));
     private final Image sender = (Image)UnsafeApi.allocateInstance(Image.class);
     private final List<String> forwarded = new ArrayList<>();
+    private ReplyHostResolver resolver = ReplyHostResolver.ofCluster(members, wakeUps::release);
 
     @AfterEach
     void endLookups()
@@ -50,20 +52,35 @@ class ReplyHostResolverTest
 
     @ParameterizedTest
     @CsvSource({
-        "firm.test:1, 127.0.0.2:1",
-        "six.test:1, [0:0:0:0:0:0:0:1]:1",
-        "unknown.test:1, unknown.test.invalid:1",
-        "10.0.0.256:1, 10.0.0.256.invalid:1"})
+        "endpoint=firm.test:1, endpoint=127.0.0.2:1",
+        "endpoint=six.test:1, endpoint=[0:0:0:0:0:0:0:1]:1",
+        "endpoint=node.test:1, endpoint=127.0.0.4:1",
+        "endpoint=unknown.test:1, endpoint=unknown.test.invalid:1",
+        "endpoint=10.0.0.256:1, endpoint=10.0.0.256.invalid:1",
+        "endpoint=firm.test:1|control=node.test:2|mtu=1k, endpoint=127.0.0.2:1|control=127.0.0.4:2|mtu=1k",
+        "interface=node.test/8, interface=127.0.0.4/8",
+        "interface=unknown.test:2/8, interface={unknown.test.invalid}"})
     void shouldReplaceAName(final String asked, final String granted) throws InterruptedException
     {
-        submit(UDP + asked, 0);
+        submit("aeron:udp?" + asked, 0);
         awaitLookups(1);
 
-        assertEquals(List.of(UDP + granted), forwarded);
+        assertEquals(
+            List.of(ChannelUri.parse("aeron:udp?" + granted)), forwarded.stream().map(ChannelUri::parse).toList());
+    }
+
+    @Test
+    void shouldNotDelayAMemberAtTheArchive()
+    {
+        resolver = ReplyHostResolver.ofArchive(members, wakeUps::release);
+
+        submit(UDP + "node.test:1", 0);
+
+        assertEquals(List.of(UDP + "node.test:1"), forwarded);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {UDP + "10.0.0.1:1", UDP + "[::1]:1", UDP + "node.test:1", UDP + "x", "aeron:ipc", "no URI"})
+    @ValueSource(strings = {UDP + "10.0.0.1:1", UDP + "[::1]:1", "aeron:udp?interface={lo}", "aeron:ipc", "no URI"})
     void shouldForwardAtOnceWhatNeedsNoLookup(final String channel)
     {
         submit(channel, 0);
