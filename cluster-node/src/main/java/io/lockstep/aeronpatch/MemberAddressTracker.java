@@ -19,19 +19,25 @@ import java.util.stream.Collectors;
  * no timeout. If a later one is slow, the driver gets the last known address, and the lookup ends in the background.
  * The driver resolves a member again for as long as it cannot reach it.
  * <p>
- * Other names come from the sessions that an earlier release has logged. See {@link ReplyHostResolver}. Thread-safe.
+ * {@link ReplyHostResolver} keeps most other names away. The rest, such as those in the sessions of an earlier release,
+ * share a budget of waiting time. Only the driver's executor resolves names, but any thread may ask about a member.
  */
 public final class MemberAddressTracker extends DefaultNameResolver
 {
-    private static final long KNOWN_MEMBER_TIMEOUT_MS = 20;
-    /** A request may wait behind one other, and both must end within Aeron's driver timeout of 10 s. */
-    private static final long OTHER_HOST_TIMEOUT_MS = 4_000;
+    /** Enough for a healthy DNS server. */
+    private static final long SHORT_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Well below Aeron's driver timeout of 10 s, which stops a node. */
+    private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(4);
+    /** Long enough for a leader to be elected, and to close the sessions whose names are unknown. */
+    private static final long BUDGET_PERIOD_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Map<String, InetAddress> addressByHost = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<InetAddress>> latestLookupByHost = new ConcurrentHashMap<>();
     private final Set<String> pendingOtherHosts = ConcurrentHashMap.newKeySet();
     private final Set<String> hosts;
     private final AsyncNameResolver names;
+    private long periodStartNs = System.nanoTime() - BUDGET_PERIOD_NS;
+    private long waitedNs;
 
     public MemberAddressTracker(final Collection<String> memberHosts)
     {
@@ -61,8 +67,17 @@ public final class MemberAddressTracker extends DefaultNameResolver
         {
             return null;
         }
-        return await(names.resolveAsync(name).whenComplete((address, ex) -> pendingOtherHosts.remove(name)),
-            OTHER_HOST_TIMEOUT_MS, null);
+        final long startNs = System.nanoTime();
+        if (startNs - periodStartNs >= BUDGET_PERIOD_NS)
+        {
+            periodStartNs = startNs;
+            waitedNs = 0;
+        }
+        final InetAddress address = await(
+            names.resolveAsync(name).whenComplete((result, ex) -> pendingOtherHosts.remove(name)),
+            Math.max(SHORT_TIMEOUT_NS, BUDGET_NS - waitedNs), null);
+        waitedNs += System.nanoTime() - startNs;
+        return address;
     }
 
     private InetAddress resolveMember(final String name)
@@ -75,13 +90,13 @@ public final class MemberAddressTracker extends DefaultNameResolver
         final CompletableFuture<InetAddress> lookup =
             names.resolveAsync(name).thenApply((address) -> remember(name, address));
         latestLookupByHost.put(name, lookup);
-        return null == previous ? lookup.join() : await(lookup, KNOWN_MEMBER_TIMEOUT_MS, addressByHost.get(name));
+        return null == previous ? lookup.join() : await(lookup, SHORT_TIMEOUT_NS, addressByHost.get(name));
     }
 
     private static InetAddress await(
-        final CompletableFuture<InetAddress> lookup, final long timeoutMs, final InetAddress fallback)
+        final CompletableFuture<InetAddress> lookup, final long timeoutNs, final InetAddress fallback)
     {
-        return lookup.copy().completeOnTimeout(fallback, timeoutMs, TimeUnit.MILLISECONDS).join();
+        return lookup.copy().completeOnTimeout(fallback, timeoutNs, TimeUnit.NANOSECONDS).join();
     }
 
     private InetAddress remember(final String name, final InetAddress address)

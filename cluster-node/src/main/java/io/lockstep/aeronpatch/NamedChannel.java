@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import static io.aeron.CommonContext.ENDPOINT_PARAM_NAME;
 import static io.aeron.CommonContext.INTERFACE_PARAM_NAME;
@@ -28,13 +26,11 @@ final class NamedChannel
 
     private static final List<String> PARAMETERS =
         List.of(ENDPOINT_PARAM_NAME, MDC_CONTROL_PARAM_NAME, INTERFACE_PARAM_NAME);
-    /** A port or a prefix length may follow. An IPv6 address is in brackets, and the name of an interface in braces. */
-    private static final Pattern HOST = Pattern.compile("[^:/\\[{]+");
 
     private final Map<String, String> hostByParameter = new HashMap<>();
     private final String channel;
 
-    /** @param isExempt tells which names to leave in the channel. */
+    /** @param isExempt tells which names the driver's resolver answers without blocking. */
     NamedChannel(final String channel, final Predicate<String> isExempt)
     {
         this.channel = channel;
@@ -50,12 +46,21 @@ final class NamedChannel
         }
         for (final String parameter : PARAMETERS)
         {
-            final Matcher host = HOST.matcher(uri.get(parameter, ""));
-            if (host.lookingAt() && !AsyncNameResolver.isIpAddress(host.group()) && !isExempt.test(host.group()))
+            // Aeron looks up the host of an interface without the driver's resolver.
+            final boolean isInterface = INTERFACE_PARAM_NAME.equals(parameter);
+            final String value = uri.get(parameter, "");
+            final String host = withoutPort(isInterface ? value.split("/", -1)[0] : value);
+            final boolean isName = !host.isEmpty() && !host.startsWith("{") && !AsyncNameResolver.isIpAddress(host);
+            if (isName && (isInterface || !isExempt.test(host)))
             {
-                hostByParameter.put(parameter, host.group());
+                hostByParameter.put(parameter, host);
             }
         }
+    }
+
+    private static String withoutPort(final String hostAndPort)
+    {
+        return hostAndPort.replaceFirst(":\\d*$", "");
     }
 
     Set<String> names()
@@ -63,7 +68,12 @@ final class NamedChannel
         return Set.copyOf(hostByParameter.values());
     }
 
-    /** @param addressOf returns null for an unknown name. */
+    /**
+     * Replaces the name of the endpoint, and marks unknown names. The other parameters name an address of the node,
+     * which may differ between the nodes. They keep their names, which the JVM has now cached.
+     *
+     * @param addressOf returns null for an unknown name.
+     */
     String withAddresses(final Function<String, InetAddress> addressOf)
     {
         if (hostByParameter.isEmpty())
@@ -75,12 +85,19 @@ final class NamedChannel
         {
             final InetAddress address = addressOf.apply(host);
             final String rest = uri.get(parameter).substring(host.length());
-            uri.put(parameter, null == address ? unknown(parameter, host, rest) : format(address) + rest);
+            if (null == address)
+            {
+                uri.put(parameter, unknown(parameter, host, rest));
+            }
+            else if (ENDPOINT_PARAM_NAME.equals(parameter))
+            {
+                uri.put(parameter, format(address) + rest);
+            }
         });
         return uri.toString();
     }
 
-    /** Aeron looks up the host of an interface without the driver's resolver. A name in braces needs no lookup. */
+    /** A name in braces is that of a network interface, for which Aeron needs no lookup. */
     private static String unknown(final String parameter, final String host, final String rest)
     {
         final String marked = host + UNKNOWN_SUFFIX;

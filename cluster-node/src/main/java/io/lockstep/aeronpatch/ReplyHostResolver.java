@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
- * Replaces the host names in a request's reply channel with IP addresses, before Aeron sees the request. Only that
- * request waits for DNS. Aeron would resolve the names in the media driver, where all other requests wait behind them.
+ * Resolves the host names in a request's reply channel before Aeron sees the request. Only that request waits for DNS.
+ * Aeron would resolve the names in the media driver, where all other requests wait behind them.
  * <p>
  * Confined to the thread of one agent, which must {@link #run()} it after each duty cycle.
  */
@@ -41,7 +41,7 @@ public final class ReplyHostResolver implements Runnable
     }
 
     /**
-     * Every session enters the Raft log with an address, so a failover needs no lookup for it.
+     * A session enters the Raft log with its client's IP address, so a failover needs no lookup for that client.
      *
      * @param wakeAgent is called from another thread when a lookup has ended.
      */

@@ -75,6 +75,16 @@ class MemberAddressTrackerTest
         Await.until("the name is known", () -> InetAddress.getLoopbackAddress().equals(resolve("firm.test")));
     }
 
+    /** A full wait for each name would exceed the timeout of this test. */
+    @Test
+    void shouldShareOneBudgetBetweenOtherHosts()
+    {
+        for (int i = 0; i < 20; i++)
+        {
+            assertNull(resolve("firm" + i + ".test"));
+        }
+    }
+
     @Test
     void shouldRejectAMarkedNameWithoutALookup()
     {

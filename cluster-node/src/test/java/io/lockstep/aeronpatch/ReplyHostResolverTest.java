@@ -57,10 +57,11 @@ class ReplyHostResolverTest
         "endpoint=node.test:1, endpoint=127.0.0.4:1",
         "endpoint=unknown.test:1, endpoint=unknown.test.invalid:1",
         "endpoint=10.0.0.256:1, endpoint=10.0.0.256.invalid:1",
-        "endpoint=firm.test:1|control=node.test:2|mtu=1k, endpoint=127.0.0.2:1|control=127.0.0.4:2|mtu=1k",
-        "interface=node.test/8, interface=127.0.0.4/8",
+        "endpoint=firm.test:1|control=node.test:2|mtu=1k, endpoint=127.0.0.2:1|control=node.test:2|mtu=1k",
+        "endpoint=a/b.test:1|control=unknown.test:2, endpoint=a/b.test.invalid:1|control=unknown.test.invalid:2",
+        "interface=node.test/8, interface=node.test/8",
         "interface=unknown.test:2/8, interface={unknown.test.invalid}"})
-    void shouldReplaceAName(final String asked, final String granted) throws InterruptedException
+    void shouldForwardAChannelAfterItsLookups(final String asked, final String granted) throws InterruptedException
     {
         submit("aeron:udp?" + asked, 0);
         awaitLookups(1);
@@ -70,17 +71,19 @@ class ReplyHostResolverTest
     }
 
     @Test
-    void shouldNotDelayAMemberAtTheArchive()
+    void shouldNotDelayTheEndpointOfAMemberAtTheArchive()
     {
         resolver = ReplyHostResolver.ofArchive(members, wakeUps::release);
 
+        submit("aeron:udp?interface=node.test", 0);
         submit(UDP + "node.test:1", 0);
 
         assertEquals(List.of(UDP + "node.test:1"), forwarded);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {UDP + "10.0.0.1:1", UDP + "[::1]:1", "aeron:udp?interface={lo}", "aeron:ipc", "no URI"})
+    @ValueSource(strings = {UDP + "10.0.0.1:1", UDP + "[::1]:1", "aeron:udp?interface=fd00::1:0/64",
+        "aeron:udp?interface={lo}", "aeron:ipc", "no URI"})
     void shouldForwardAtOnceWhatNeedsNoLookup(final String channel)
     {
         submit(channel, 0);
