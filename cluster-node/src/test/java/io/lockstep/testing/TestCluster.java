@@ -27,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
@@ -38,6 +40,7 @@ import java.util.function.Function;
 public final class TestCluster implements AutoCloseable
 {
     private static final AtomicInteger COUNT = new AtomicInteger();
+    private static final Set<String> OPEN_NAMES = ConcurrentHashMap.newKeySet();
 
     private final List<AutoCloseable> clients = new ArrayList<>();
     private final String name = ProcessHandle.current().pid() + "-" + COUNT.incrementAndGet();
@@ -56,6 +59,13 @@ public final class TestCluster implements AutoCloseable
 
     private TestCluster(final int nodeCount)
     {
+        // Only a full collection frees the off-heap memory of closed nodes, and the small heap never needs one.
+        // Its pause must not cause an election in a concurrent test.
+        if (OPEN_NAMES.isEmpty())
+        {
+            System.gc();
+        }
+        OPEN_NAMES.add(name);
         try
         {
             baseDir = Files.createTempDirectory("lockstep-cluster-");
@@ -534,5 +544,6 @@ public final class TestCluster implements AutoCloseable
             IoUtil.delete(new File(aeronDirectoryName("node" + i)), true);
         }
         IoUtil.delete(new File(aeronDirectoryName("client")), true);
+        OPEN_NAMES.remove(name);
     }
 }
