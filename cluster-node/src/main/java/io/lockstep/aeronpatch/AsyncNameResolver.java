@@ -39,6 +39,7 @@ final class AsyncNameResolver
     /** The result is null for an unknown name. The caller limits the number of lookups in progress. */
     CompletableFuture<InetAddress> resolveAsync(final String name)
     {
+        // A failed lookup must still release the request that waits for it. Aeron then reports the name as unresolved.
         return CompletableFuture.supplyAsync(() -> resolve(name), THREADS).exceptionally((ex) -> null);
     }
 

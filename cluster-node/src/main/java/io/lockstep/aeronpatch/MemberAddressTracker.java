@@ -15,12 +15,14 @@ import java.util.stream.Collectors;
 /**
  * Resolves host names for the media driver, and remembers the members' addresses. It thus follows a member that moves.
  * <p>
- * All requests to the driver wait behind a lookup, including those of an election. So only a member's first lookup has
- * no timeout. If a later one is slow, the driver gets the last known address, and the lookup ends in the background.
- * The driver resolves a member again for as long as it cannot reach it.
+ * A lookup blocks all other requests to the driver, including those of an election. So every lookup has a timeout,
+ * except the first for each member. After a member's timeout the driver gets the cached address, and the lookup
+ * continues in the background. The driver re-resolves an unreachable member, which replaces a stale address.
  * <p>
- * {@link ReplyHostResolver} keeps most other names away. The rest, such as those in the sessions of an earlier release,
- * share a budget of waiting time. Only the driver's executor resolves names, but any thread may ask about a member.
+ * {@link ReplyHostResolver} resolves most other names before they reach the driver. The rest, such as those in the
+ * sessions of an earlier release, share one timeout budget.
+ * <p>
+ * Only the driver's executor thread may resolve names. Any thread may test for membership.
  */
 public final class MemberAddressTracker extends DefaultNameResolver
 {

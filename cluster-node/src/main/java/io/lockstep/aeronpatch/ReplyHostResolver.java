@@ -24,7 +24,7 @@ import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 public final class ReplyHostResolver implements Runnable
 {
     static final int MAX_LOOKUPS = 1024;
-    /** Senders are not authenticated yet, so a longer request counts as further lookups. */
+    /** Bounds the heap that unauthenticated requests hold: this many bytes of a request count as one lookup. */
     static final int BYTES_PER_LOOKUP = 8 * 1024;
 
     private final ManyToOneConcurrentLinkedQueue<Runnable> resolvedRequests = new ManyToOneConcurrentLinkedQueue<>();
