@@ -47,6 +47,7 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
     private static final int WHOLE = DataHeaderFlyweight.BEGIN_AND_END_FLAGS;
 
     private final CanvassPositionLimiter canvassLimiter;
+    private final boolean isFollowersLog;
 
     public DatagramLengthFilter(
         final UdpChannel channel,
@@ -58,6 +59,7 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
     {
         super(channel, dispatcher, statusIndicator, context, wakeupGroup);
         this.canvassLimiter = canvassLimiter;
+        isFollowersLog = CatchUpRevocationFilter.appliesTo(channel);
     }
 
     @Override
@@ -68,7 +70,8 @@ public final class DatagramLengthFilter extends SelectedReceiveEndpoint
         final InetSocketAddress srcAddress,
         final int transportIndex)
     {
-        if (!isSound(header.streamId(), buffer, length))
+        if (!isSound(header.streamId(), buffer, length) ||
+            isFollowersLog && CatchUpRevocationFilter.drops(buffer, length))
         {
             return 0;
         }

@@ -1,15 +1,18 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.Image;
+import io.aeron.LogBuffers;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.driver.DutyCycleTracker;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +21,9 @@ import org.junit.jupiter.api.Timeout;
 
 import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +32,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import static io.lockstep.aeronpatch.InterruptedRebuildTest.executor;
 import static io.lockstep.aeronpatch.Reflection.field;
 import static io.lockstep.aeronpatch.Reflection.read;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A follower on a slow host has to join its leader's log again. */
@@ -69,6 +76,8 @@ class SlowJoinTest
         final ConsensusModule module = (ConsensusModule)read(follower, "consensusModule");
         context = module.context();
         agent = read(module, "conductor");
+        final Object service = ((AgentRunner)read(read(follower, "container"), "serviceAgentRunner")).agent();
+        field(service.getClass(), "dutyCycleTracker").set(service, serviceHold);
     }
 
     @AfterEach
@@ -101,8 +110,6 @@ class SlowJoinTest
     @Test
     void shouldFailANodeWhoseLogEndsBeforeItsServiceSubscribes() throws Exception
     {
-        final Object service = ((AgentRunner)read(read(follower, "container"), "serviceAgentRunner")).agent();
-        field(service.getClass(), "dutyCycleTracker").set(service, serviceHold);
         final AtomicBoolean isHeld = new AtomicBoolean();
         executor(follower).runAfterEachCycle(() ->
         {
@@ -116,8 +123,7 @@ class SlowJoinTest
         Await.until("the consensus module waits for the service",
             () -> isHeld.get() && isIn(thread, "awaitServicesReady"));
         final Image image = (Image)read(read(agent, "logAdapter"), "image");
-        // A leader does this when a follower retries, and the retry may have joined the old stream.
-        revokeCatchUp();
+        LogBufferDescriptor.isPublicationRevoked(((LogBuffers)read(image, "logBuffers")).metaDataBuffer(), true);
         Await.until("the stream has ended", image::isClosed);
         serviceHold.released.complete(null);
         final Object detector = read(follower, "joinStallDetector");
@@ -129,6 +135,55 @@ class SlowJoinTest
         cluster.stop(followerId);
         cluster.start(followerId);
         cluster.awaitEvent(cluster.node(cluster.awaitReady()).status().eventSeq());
+    }
+
+    /** A leader ends the catch-up once the follower has recorded the log. Its service may yet have to read it. */
+    @Test
+    void shouldJoinAlthoughTheCatchUpEndsBeforeTheServiceHasReadIt() throws Exception
+    {
+        final CompletableFuture<Void> hasRecorded = new CompletableFuture<>();
+        final CompletableFuture<Void> isRevoked = new CompletableFuture<>();
+        executor(follower).runAfterEachCycle(() ->
+        {
+            if (ElectionState.FOLLOWER_CATCHUP == state() && !hasRecorded.isDone())
+            {
+                serviceHold.hold();
+                final long position = context.commitPositionCounter().get();
+                Await.until("the consensus module is ahead of the service", () -> pollCatchUp() > position);
+                hasRecorded.complete(null);
+                isRevoked.join();
+            }
+        });
+        rejoin();
+        hasRecorded.get();
+        final CountersReader leaders =
+            ((ConsensusModule)read(cluster.node(leaderId), "consensusModule")).context().aeron().countersReader();
+        revokeCatchUp();
+        Await.until("the leader has closed the stream", () -> !hasCatchUpStream(leaders));
+        isRevoked.complete(null);
+        Await.until("the catch-up has ended", () -> ElectionState.FOLLOWER_CATCHUP != state());
+        serviceHold.released.complete(null);
+
+        final long position = cluster.node(leaderId).status().logPosition();
+        Await.until("the follower applies the log",
+            () -> follower.hasFailed() || follower.isReady() && follower.status().logPosition() >= position);
+        assertFalse(follower.hasFailed());
+    }
+
+    /** Returns the commit position. */
+    private long pollCatchUp()
+    {
+        final long nowNs = context.clusterClock().timeNanos();
+        assertDoesNotThrow(() -> Reflection.method(agent.getClass(), "catchupPoll", long.class, long.class)
+            .invoke(agent, read(read(agent, "election"), "notifiedCommitPosition"), nowNs));
+        return context.commitPositionCounter().get();
+    }
+
+    private static boolean hasCatchUpStream(final CountersReader counters)
+    {
+        final List<String> labels = new ArrayList<>();
+        counters.forEach((id, label) -> labels.add(label));
+        return labels.stream().anyMatch((label) -> label.startsWith("snd-pos") && label.contains("catchup-followerId"));
     }
 
     /** The follower misses a part of the log before it canvasses, so it has to catch up. */
