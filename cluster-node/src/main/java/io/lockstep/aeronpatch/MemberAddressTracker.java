@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  * except the first for each member. After a member's timeout the driver gets the cached address, and the lookup
  * continues in the background. The driver re-resolves an unreachable member, which replaces a stale address.
  * <p>
- * {@link ReplyHostResolver} resolves most other names before they reach the driver. The rest, such as those in the
- * sessions of an earlier release, share one timeout budget.
+ * {@link ReplyHostResolver} and {@link SessionHostPrefetcher} cache most other names before they reach the driver. The
+ * cache misses share one timeout budget.
  * <p>
  * Only the driver's executor thread may resolve names. Any thread may test for membership.
  */
@@ -35,9 +35,9 @@ public final class MemberAddressTracker extends DefaultNameResolver
 
     private final Map<String, InetAddress> addressByHost = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<InetAddress>> latestLookupByHost = new ConcurrentHashMap<>();
-    private final Set<String> pendingOtherHosts = ConcurrentHashMap.newKeySet();
     private final Set<String> hosts;
     private final AsyncNameResolver names;
+    private final ClientAddressCache clients;
     private long periodStartNs = System.nanoTime() - BUDGET_PERIOD_NS;
     private long waitedNs;
 
@@ -49,6 +49,7 @@ public final class MemberAddressTracker extends DefaultNameResolver
     MemberAddressTracker(final Collection<String> memberHosts, final AsyncNameResolver names)
     {
         this.names = names;
+        clients = new ClientAddressCache(names, System::nanoTime);
         // Aeron resolves an IPv6 address without its brackets.
         hosts = memberHosts.stream().map((host) -> host.replaceAll("[\\[\\]]", "")).collect(Collectors.toSet());
     }
@@ -60,24 +61,33 @@ public final class MemberAddressTracker extends DefaultNameResolver
         {
             return isMemberHost(name) ? remember(name, names.resolve(name)) : names.resolve(name);
         }
-        return isMemberHost(name) ? resolveMember(name) : resolveOtherHost(name);
+        return isMemberHost(name) ? resolveMember(name) : resolveOtherHost(name, isReResolution);
     }
 
-    private InetAddress resolveOtherHost(final String name)
+    private InetAddress resolveOtherHost(final String name, final boolean isReResolution)
     {
-        if (name.endsWith(NamedChannel.UNKNOWN_SUFFIX) || !pendingOtherHosts.add(name))
+        if (name.endsWith(NamedChannel.UNKNOWN_SUFFIX))
         {
             return null;
         }
+        final InetAddress cached = clients.get(name);
+        if (null == cached)
+        {
+            return awaitWithinBudget(clients.lookUp(name));
+        }
+        // A re-resolution means that the client is unreachable, so it may have moved.
+        return isReResolution ? await(clients.lookUp(name), SHORT_TIMEOUT_NS, cached) : cached;
+    }
+
+    private InetAddress awaitWithinBudget(final CompletableFuture<InetAddress> lookup)
+    {
         final long startNs = System.nanoTime();
         if (startNs - periodStartNs >= BUDGET_PERIOD_NS)
         {
             periodStartNs = startNs;
             waitedNs = 0;
         }
-        final InetAddress address = await(
-            names.resolveAsync(name).whenComplete((result, ex) -> pendingOtherHosts.remove(name)),
-            Math.max(SHORT_TIMEOUT_NS, BUDGET_NS - waitedNs), null);
+        final InetAddress address = await(lookup, Math.max(SHORT_TIMEOUT_NS, BUDGET_NS - waitedNs), null);
         waitedNs += System.nanoTime() - startNs;
         return address;
     }
@@ -110,9 +120,9 @@ public final class MemberAddressTracker extends DefaultNameResolver
         return address;
     }
 
-    AsyncNameResolver names()
+    ClientAddressCache clients()
     {
-        return names;
+        return clients;
     }
 
     boolean isMemberHost(final String name)

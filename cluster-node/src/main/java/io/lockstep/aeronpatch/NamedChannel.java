@@ -2,13 +2,10 @@ package io.lockstep.aeronpatch;
 
 import io.aeron.ChannelUri;
 
-import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 import static io.aeron.CommonContext.ENDPOINT_PARAM_NAME;
@@ -68,30 +65,19 @@ final class NamedChannel
         return Set.copyOf(hostByParameter.values());
     }
 
-    /**
-     * Replaces the name of the endpoint, and marks unknown names. The other parameters name an address of the node,
-     * which may differ between the nodes. They keep their names, which the JVM has now cached.
-     *
-     * @param addressOf returns null for an unknown name.
-     */
-    String withAddresses(final Function<String, InetAddress> addressOf)
+    /** Known names stay as they are, because they may resolve differently on another node. */
+    String withUnknownMarked(final Predicate<String> isUnknown)
     {
-        if (hostByParameter.isEmpty())
+        if (hostByParameter.values().stream().noneMatch(isUnknown))
         {
             return channel;
         }
         final ChannelUri uri = ChannelUri.parse(channel);
         hostByParameter.forEach((parameter, host) ->
         {
-            final InetAddress address = addressOf.apply(host);
-            final String rest = uri.get(parameter).substring(host.length());
-            if (null == address)
+            if (isUnknown.test(host))
             {
-                uri.put(parameter, unknown(parameter, host, rest));
-            }
-            else if (ENDPOINT_PARAM_NAME.equals(parameter))
-            {
-                uri.put(parameter, format(address) + rest);
+                uri.put(parameter, unknown(parameter, host, uri.get(parameter).substring(host.length())));
             }
         });
         return uri.toString();
@@ -102,10 +88,5 @@ final class NamedChannel
     {
         final String marked = host + UNKNOWN_SUFFIX;
         return INTERFACE_PARAM_NAME.equals(parameter) ? "{" + marked + "}" : marked + rest;
-    }
-
-    private static String format(final InetAddress address)
-    {
-        return address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
     }
 }

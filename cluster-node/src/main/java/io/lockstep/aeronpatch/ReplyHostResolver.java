@@ -10,14 +10,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
  * Resolves the host names in a request's reply channel before Aeron sees the request. Only that request waits for DNS.
- * Aeron would resolve the names in the media driver, where all other requests wait behind them.
+ * Aeron would resolve the names in the media driver, where all other requests wait behind them. The driver now finds
+ * them in the {@link ClientAddressCache}.
  * <p>
  * Confined to the thread of one agent, which must {@link #run()} it after each duty cycle.
  */
@@ -28,32 +28,15 @@ public final class ReplyHostResolver implements Runnable
     static final int BYTES_PER_LOOKUP = 8 * 1024;
 
     private final ManyToOneConcurrentLinkedQueue<Runnable> resolvedRequests = new ManyToOneConcurrentLinkedQueue<>();
-    private final AsyncNameResolver names;
-    private final Predicate<String> isExempt;
+    private final MemberAddressTracker members;
     private final Runnable wakeAgent;
     private int lookupCount;
 
-    private ReplyHostResolver(final AsyncNameResolver names, final Predicate<String> isExempt, final Runnable wakeAgent)
+    /** @param wakeAgent is called from another thread when a lookup has ended. */
+    public ReplyHostResolver(final MemberAddressTracker members, final Runnable wakeAgent)
     {
-        this.names = names;
-        this.isExempt = isExempt;
+        this.members = members;
         this.wakeAgent = wakeAgent;
-    }
-
-    /**
-     * A session enters the Raft log with its client's IP address, so a failover needs no lookup for that client.
-     *
-     * @param wakeAgent is called from another thread when a lookup has ended.
-     */
-    public static ReplyHostResolver ofCluster(final MemberAddressTracker members, final Runnable wakeAgent)
-    {
-        return new ReplyHostResolver(members.names(), (name) -> false, wakeAgent);
-    }
-
-    /** An election blocks on requests that name a member, so those use the tracker's last known address instead. */
-    public static ReplyHostResolver ofArchive(final MemberAddressTracker members, final Runnable wakeAgent)
-    {
-        return new ReplyHostResolver(members.names(), members::isMemberHost, wakeAgent);
     }
 
     /** Passes the request to the handler, at once or in a later {@link #run()}. */
@@ -61,18 +44,19 @@ public final class ReplyHostResolver implements Runnable
         final DirectBuffer buffer, final int offset, final int length, final Header frame, final FragmentHandler next)
     {
         final ReplyChannelRequest request = new ReplyChannelRequest(buffer, offset, length);
-        final NamedChannel channel = new NamedChannel(request.channel(), isExempt);
+        // An election blocks on requests that name a member, so those use the tracker's last known address instead.
+        final NamedChannel channel = new NamedChannel(request.channel(), members::isMemberHost);
         final int weight = channel.names().size() + length / BYTES_PER_LOOKUP;
         if (channel.names().isEmpty() || lookupCount + weight > MAX_LOOKUPS)
         {
             // Above the limit, every name counts as unknown.
-            forward(request.withChannel(channel.withAddresses((name) -> null)), frame, next);
+            forward(request.withChannel(channel.withUnknownMarked((name) -> true)), frame, next);
             return;
         }
 
         final Header savedFrame = copyOf(frame);
         final Map<String, CompletableFuture<InetAddress>> lookupByName =
-            channel.names().stream().collect(Collectors.toMap((name) -> name, names::resolveAsync));
+            channel.names().stream().collect(Collectors.toMap((name) -> name, members.clients()::lookUp));
         lookupCount += weight;
         final Runnable delivery = () ->
         {
@@ -80,8 +64,8 @@ public final class ReplyHostResolver implements Runnable
             // The sender may have left, or an election may have closed the ingress before it replays the log.
             if (!((Image)savedFrame.context()).isClosed())
             {
-                final String resolved = channel.withAddresses((name) -> lookupByName.get(name).join());
-                forward(request.withChannel(resolved), savedFrame, next);
+                final String marked = channel.withUnknownMarked((name) -> null == lookupByName.get(name).join());
+                forward(request.withChannel(marked), savedFrame, next);
             }
         };
         CompletableFuture.allOf(lookupByName.values().toArray(CompletableFuture<?>[]::new)).thenRun(() ->

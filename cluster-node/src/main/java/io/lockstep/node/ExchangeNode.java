@@ -15,6 +15,7 @@ import io.lockstep.aeronpatch.IngressValve;
 import io.lockstep.aeronpatch.JoinTimeoutExtender;
 import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
+import io.lockstep.aeronpatch.SessionHostPrefetcher;
 import io.lockstep.aeronpatch.SnapshotRegistrar;
 import io.lockstep.aeronpatch.UncommittedLogTruncator;
 import io.lockstep.idle.WakeupGroup;
@@ -103,6 +104,7 @@ public final class ExchangeNode implements AutoCloseable
     private FailureDetector failureDetector;
     private HostLossDetector hostLossDetector;
     private JoinStallDetector joinStallDetector;
+    private SessionHostPrefetcher sessionHosts;
     private PurgedLogDetector purgedLogDetector;
     private LeaderMover leaderMover;
     private ClockMonitor clockMonitor;
@@ -221,6 +223,7 @@ public final class ExchangeNode implements AutoCloseable
         // Disable flow control for a benchmark's service, because only the exchange's service publishes its position.
         contexts.guardIngress(
             consensusModule, hasChain ? status::logPosition : () -> Long.MAX_VALUE, status.suspectSessions(), throttle);
+        sessionHosts = contexts.sessionHostPrefetcher(consensusModule);
         container = contexts.launchContainer(service);
     }
 
@@ -479,6 +482,7 @@ public final class ExchangeNode implements AutoCloseable
                 rehearsal = null;
             }
             integrity.poll();
+            sessionHosts.poll();
             rebuildReporter.onPosition(status.logPosition());
             final String ended = watch.findEnded();
             if (null != ended && !isClosing)

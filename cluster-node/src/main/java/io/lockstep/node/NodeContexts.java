@@ -29,6 +29,7 @@ import io.lockstep.aeronpatch.OrderedNominationDelay;
 import io.lockstep.aeronpatch.RecordingLogFile;
 import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.ReplyHostResolver;
+import io.lockstep.aeronpatch.SessionHostPrefetcher;
 import io.lockstep.aeronpatch.SetupFrameResender;
 import io.lockstep.aeronpatch.TakeoverHeartbeatSender;
 import io.lockstep.aeronpatch.TermEndCache;
@@ -229,7 +230,7 @@ final class NodeContexts implements StorageContext
         final Archive.Context context = VerifyingReplayBuffer.install(new Archive.Context(), isDedicated());
         final ArchiveRequestGuard guard = new ArchiveRequestGuard(
             ArchiveAuthorisation.INSTANCE, ArchiveAuthorisation::isNode, archiveDir.toPath(), policies, buffers,
-            ReplyHostResolver.ofArchive(members, wakeups::wakeAll));
+            new ReplyHostResolver(members, wakeups::wakeAll));
         final Supplier<IdleStrategy> idleStrategy =
             () -> configuration.idleMode().archiveStrategy(configuration.profile(), () -> wakeups.archive(context));
         return context
@@ -342,13 +343,18 @@ final class NodeContexts implements StorageContext
         final IngressFlowController flow = new IngressFlowController(
             new LogPositionReader(consensusModule)::appendedPosition,
             consensusModule.context().commitPositionCounter()::getPlain, appliedPosition, System::nanoTime);
-        final ReplyHostResolver replyHosts = ReplyHostResolver.ofCluster(members, wakeups::wakeAll);
+        final ReplyHostResolver replyHosts = new ReplyHostResolver(members, wakeups::wakeAll);
         ClientRequestInterceptor.install(
             consensusModule, (imageId, length) -> throttle.admit(imageId, length) && flow.admit(imageId, length),
             buffers, replyHosts, (ingress) -> new ProofFilter(suspects, ingress));
         consensusTasks.runAfterEachCycle(replyHosts);
         consensusTasks.runAfterEachCycle(flow);
         wakeups.pollWhile(() -> flow.hasHeld() || throttle.isEnabled());
+    }
+
+    SessionHostPrefetcher sessionHostPrefetcher(final ConsensusModule consensusModule)
+    {
+        return new SessionHostPrefetcher(consensusModule, consensusTasks, members);
     }
 
     ClusteredServiceContainer.Context container(final ClusteredService service)

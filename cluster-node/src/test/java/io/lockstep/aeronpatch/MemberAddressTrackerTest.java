@@ -75,6 +75,22 @@ class MemberAddressTrackerTest
         Await.until("the name is known", () -> InetAddress.getLoopbackAddress().equals(resolve("firm.test")));
     }
 
+    @Test
+    void shouldLookUpACachedOtherHostOnlyWhenItIsUnreachable() throws UnknownHostException
+    {
+        final InetAddress oldAddress = InetAddress.getByName("127.0.0.2");
+        final InetAddress newAddress = InetAddress.getByName("127.0.0.3");
+        firstAnswer.complete(oldAddress);
+        assertEquals(oldAddress, resolve("firm.test"));
+        assertEquals(oldAddress, resolve("firm.test"));
+        assertEquals(1, lookupCount.get());
+
+        assertEquals(oldAddress, tracker.resolve("firm.test", "endpoint", true));
+        laterAnswer.complete(newAddress);
+
+        Await.until("the client has moved", () -> newAddress.equals(resolve("firm.test")));
+    }
+
     /** A full wait for each name would exceed the timeout of this test. */
     @Test
     void shouldShareOneBudgetBetweenOtherHosts()

@@ -34,7 +34,7 @@ class ReplyHostResolverTest
 {
     private static final String UDP = "aeron:udp?endpoint=";
     private static final Map<String, String> ADDRESS_BY_NAME =
-        Map.of("firm.test", "127.0.0.2", "six.test", "::1", "slow.test", "127.0.0.3", "node.test", "127.0.0.4");
+        Map.of("firm.test", "127.0.0.2", "slow.test", "127.0.0.3", "node.test", "127.0.0.4");
 
     private final CompletableFuture<Void> slowAnswer = new CompletableFuture<>();
     private final Semaphore wakeUps = new Semaphore(0);
@@ -42,7 +42,7 @@ class ReplyHostResolverTest
         new MemberAddressTracker(List.of("node.test"), new AsyncNameResolver(this::lookUp));
     private final Image sender = (Image)UnsafeApi.allocateInstance(Image.class);
     private final List<String> forwarded = new ArrayList<>();
-    private ReplyHostResolver resolver = ReplyHostResolver.ofCluster(members, wakeUps::release);
+    private final ReplyHostResolver resolver = new ReplyHostResolver(members, wakeUps::release);
 
     @AfterEach
     void endLookups()
@@ -52,12 +52,10 @@ class ReplyHostResolverTest
 
     @ParameterizedTest
     @CsvSource({
-        "endpoint=firm.test:1, endpoint=127.0.0.2:1",
-        "endpoint=six.test:1, endpoint=[0:0:0:0:0:0:0:1]:1",
-        "endpoint=node.test:1, endpoint=127.0.0.4:1",
+        "endpoint=firm.test:1, endpoint=firm.test:1",
         "endpoint=unknown.test:1, endpoint=unknown.test.invalid:1",
         "endpoint=10.0.0.256:1, endpoint=10.0.0.256.invalid:1",
-        "endpoint=firm.test:1|control=node.test:2|mtu=1k, endpoint=127.0.0.2:1|control=node.test:2|mtu=1k",
+        "endpoint=firm.test:1|control=node.test:2|mtu=1k, endpoint=firm.test:1|control=node.test:2|mtu=1k",
         "endpoint=a/b.test:1|control=unknown.test:2, endpoint=a/b.test.invalid:1|control=unknown.test.invalid:2",
         "interface=node.test/8, interface=node.test/8",
         "interface=unknown.test:2/8, interface={unknown.test.invalid}"})
@@ -71,10 +69,8 @@ class ReplyHostResolverTest
     }
 
     @Test
-    void shouldNotDelayTheEndpointOfAMemberAtTheArchive()
+    void shouldNotDelayTheEndpointOfAMember()
     {
-        resolver = ReplyHostResolver.ofArchive(members, wakeUps::release);
-
         submit("aeron:udp?interface=node.test", 0);
         submit(UDP + "node.test:1", 0);
 
@@ -100,7 +96,16 @@ class ReplyHostResolverTest
         slowAnswer.complete(null);
         awaitLookups(1);
 
-        assertEquals(List.of(UDP + "127.0.0.2:1", UDP + "127.0.0.3:1"), forwarded);
+        assertEquals(List.of(UDP + "firm.test:1", UDP + "slow.test:1"), forwarded);
+    }
+
+    @Test
+    void shouldCacheTheAddressForTheDriver() throws InterruptedException
+    {
+        submit(UDP + "firm.test:1", 0);
+        awaitLookups(1);
+
+        assertEquals("127.0.0.2", members.clients().get("firm.test").getHostAddress());
     }
 
     @Test
@@ -127,7 +132,7 @@ class ReplyHostResolverTest
         forwarded.clear();
         submit(UDP + "firm.test:1", 0);
         awaitLookups(1);
-        assertEquals(List.of(UDP + "127.0.0.2:1"), forwarded);
+        assertEquals(List.of(UDP + "firm.test:1"), forwarded);
     }
 
     private void submit(final String channel, final int credentialsLength)

@@ -25,9 +25,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import static io.lockstep.aeronpatch.Reflection.field;
 import static io.lockstep.aeronpatch.Reflection.read;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -66,13 +68,16 @@ class SlowDnsTest
         final TestClient client = cluster.connect(TestPrincipals.GATEWAY, NAMED_CHANNEL);
         new TestTrading(client).stateHash();
         final long sessionId = client.sessionId();
+        // A node caches the name only if the log has kept it.
+        Await.until("every node has resolved the name itself",
+            () -> IntStream.range(0, nodeCount).allMatch((id) -> null != tracker(id).clients().get(CLIENT_HOST)));
         stallLookups();
 
         cluster.kill(leaderId);
         new TestTrading(client).stateHash();
 
         assertEquals(sessionId, client.sessionId());
-        assertFalse(lookupBegan.isDone());
+        assertFalse(dnsRecovered.isDone());
     }
 
     @Test
@@ -210,10 +215,14 @@ class SlowDnsTest
     {
         for (int nodeId = 0; nodeId < nodeCount; nodeId++)
         {
-            final MediaDriver driver = (MediaDriver)read(cluster.node(nodeId), "mediaDriver");
-            field(AsyncNameResolver.class, "dns")
-                .set(((MemberAddressTracker)driver.context().nameResolver()).names(), dns);
+            field(AsyncNameResolver.class, "dns").set(read(tracker(nodeId), "names"), dns);
         }
+    }
+
+    private MemberAddressTracker tracker(final int nodeId)
+    {
+        final MediaDriver driver = (MediaDriver)assertDoesNotThrow(() -> read(cluster.node(nodeId), "mediaDriver"));
+        return (MemberAddressTracker)driver.context().nameResolver();
     }
 
     private static InetAddress resolve(final String name)

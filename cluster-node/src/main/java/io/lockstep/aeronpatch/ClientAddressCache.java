@@ -1,0 +1,95 @@
+package io.lockstep.aeronpatch;
+
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Caches the addresses of clients' host names, so that the media driver does not wait for DNS. The names of open
+ * sessions are prefetched, and stay cached until those sessions end. Thread-safe; no method waits for a lookup.
+ */
+final class ClientAddressCache
+{
+    /** After this time a session's name is looked up again, and any other name is evicted. */
+    static final long MAX_AGE_NS = TimeUnit.MINUTES.toNanos(1);
+    /** Bounds the names that unauthenticated senders can add. Those of sessions are always cached. */
+    static final int MAX_NAMES = 4096;
+    /** Spreads the lookups for many sessions over several calls, because each takes a thread. */
+    static final int MAX_PREFETCHES_PER_CALL = 32;
+
+    private final Map<String, Entry> entryByName = new HashMap<>();
+    private final Map<String, CompletableFuture<InetAddress>> lookupByName = new HashMap<>();
+    private final AsyncNameResolver names;
+    private final LongSupplier clockNs;
+    private Set<String> sessionHosts = Set.of();
+
+    /** @param address null if no lookup has found the name. */
+    private record Entry(InetAddress address, long lookedUpNs)
+    {
+    }
+
+    ClientAddressCache(final AsyncNameResolver names, final LongSupplier clockNs)
+    {
+        this.names = names;
+        this.clockNs = clockNs;
+    }
+
+    /** Returns the last known address, or null. */
+    synchronized InetAddress get(final String name)
+    {
+        final Entry entry = entryByName.get(name);
+        return null == entry ? null : entry.address();
+    }
+
+    /** Starts a lookup unless one is in progress. The result is cached first, and is null for an unknown name. */
+    synchronized CompletableFuture<InetAddress> lookUp(final String name)
+    {
+        final CompletableFuture<InetAddress> pending = lookupByName.get(name);
+        if (null != pending)
+        {
+            return pending;
+        }
+        final CompletableFuture<InetAddress> lookup = new CompletableFuture<>();
+        final CompletableFuture<InetAddress> answer = names.resolveAsync(name);
+        lookupByName.put(name, lookup);
+        answer.thenAccept((address) ->
+        {
+            onAnswer(name, address);
+            lookup.complete(address);
+        });
+        return lookup;
+    }
+
+    /** A failed lookup keeps a session's address, because an outage of DNS does not move the client. */
+    private synchronized void onAnswer(final String name, final InetAddress address)
+    {
+        lookupByName.remove(name);
+        if (sessionHosts.contains(name))
+        {
+            entryByName.put(name, new Entry(null == address ? get(name) : address, clockNs.getAsLong()));
+        }
+        else if (null != address && (entryByName.size() < MAX_NAMES || entryByName.containsKey(name)))
+        {
+            entryByName.put(name, new Entry(address, clockNs.getAsLong()));
+        }
+    }
+
+    /** Prefetches the names of the open sessions, and evicts others. Call it regularly. */
+    synchronized void retain(final Set<String> hosts)
+    {
+        sessionHosts = hosts;
+        entryByName.keySet().removeIf((name) -> !hosts.contains(name) && !isFresh(name));
+        hosts.stream().filter((name) -> !isFresh(name) && !lookupByName.containsKey(name))
+            .limit(MAX_PREFETCHES_PER_CALL).forEach(this::lookUp);
+    }
+
+    private boolean isFresh(final String name)
+    {
+        final Entry entry = entryByName.get(name);
+        return null != entry && clockNs.getAsLong() - entry.lookedUpNs() < MAX_AGE_NS;
+    }
+}

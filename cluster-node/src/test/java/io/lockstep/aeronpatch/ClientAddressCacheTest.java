@@ -1,0 +1,118 @@
+package io.lockstep.aeronpatch;
+
+import io.lockstep.testing.Await;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import static io.lockstep.aeronpatch.ClientAddressCache.MAX_AGE_NS;
+import static io.lockstep.aeronpatch.ClientAddressCache.MAX_NAMES;
+import static io.lockstep.aeronpatch.ClientAddressCache.MAX_PREFETCHES_PER_CALL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+@Timeout(60)
+class ClientAddressCacheTest
+{
+    private static final String FIRM = "firm.test";
+    private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
+
+    private final AtomicLong nowNs = new AtomicLong();
+    private volatile CompletableFuture<InetAddress> answer = CompletableFuture.completedFuture(ADDRESS);
+    private final ClientAddressCache cache =
+        new ClientAddressCache(new AsyncNameResolver((name) -> answer.join()), nowNs::get);
+
+    @AfterEach
+    void endLookups()
+    {
+        answer.complete(null);
+    }
+
+    @Test
+    void shouldFollowTheNameOfASession() throws UnknownHostException
+    {
+        cache.retain(Set.of(FIRM));
+        Await.until("the name is prefetched", () -> ADDRESS.equals(cache.get(FIRM)));
+        final InetAddress newAddress = InetAddress.getByName("127.0.0.2");
+        answer = CompletableFuture.completedFuture(newAddress);
+
+        nowNs.set(MAX_AGE_NS);
+        cache.retain(Set.of(FIRM));
+
+        Await.until("the name is refreshed", () -> newAddress.equals(cache.get(FIRM)));
+    }
+
+    @Test
+    void shouldKeepTheAddressOfASessionThroughAnOutage()
+    {
+        cache.lookUp(FIRM).join();
+        answer = CompletableFuture.completedFuture(null);
+
+        nowNs.set(MAX_AGE_NS);
+        cache.retain(Set.of(FIRM));
+
+        assertNull(cache.lookUp(FIRM).join());
+        assertEquals(ADDRESS, cache.get(FIRM));
+    }
+
+    @Test
+    void shouldEvictAnOldNameWithoutASession()
+    {
+        cache.lookUp(FIRM).join();
+
+        nowNs.set(MAX_AGE_NS - 1);
+        cache.retain(Set.of());
+        assertEquals(ADDRESS, cache.get(FIRM));
+
+        nowNs.set(MAX_AGE_NS);
+        cache.retain(Set.of());
+        assertNull(cache.get(FIRM));
+    }
+
+    @Test
+    void shouldCacheOnlyTheNamesOfSessionsWhenFull()
+    {
+        names(MAX_NAMES).forEach((name) -> cache.lookUp(name).join());
+
+        assertEquals(ADDRESS, cache.lookUp(FIRM).join());
+        assertNull(cache.get(FIRM));
+
+        cache.retain(Set.of(FIRM));
+        Await.until("the name is prefetched", () -> ADDRESS.equals(cache.get(FIRM)));
+    }
+
+    @Test
+    void shouldShareASlowLookup()
+    {
+        answer = new CompletableFuture<>();
+
+        assertSame(cache.lookUp(FIRM), cache.lookUp(FIRM));
+    }
+
+    @Test
+    void shouldPrefetchFurtherNamesWhileTheFirstAreSlow()
+    {
+        answer = new CompletableFuture<>();
+        final Set<String> hosts = names(2 * MAX_PREFETCHES_PER_CALL);
+
+        cache.retain(hosts);
+        cache.retain(hosts);
+        answer.complete(ADDRESS);
+
+        Await.until("all names are cached", () -> hosts.stream().map(cache::get).allMatch(ADDRESS::equals));
+    }
+
+    private static Set<String> names(final int count)
+    {
+        return IntStream.range(0, count).mapToObj((i) -> "firm" + i + ".test").collect(Collectors.toSet());
+    }
+}
