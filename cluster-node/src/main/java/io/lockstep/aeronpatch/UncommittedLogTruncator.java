@@ -59,21 +59,26 @@ public final class UncommittedLogTruncator
      * Truncates the log if a peer knows a later leadership term. Call this before the consensus module starts.
      *
      * @param others the {@link #terms} of each peer; empty for a peer that does not answer.
+     * @param accepted a peer that has not reached this term may lack entries that its leader has committed.
      * @return the number of bytes removed.
      */
-    public static long truncate(final File clusterDir, final AeronArchive archive, final List<Map<Long, Long>> others)
+    public static long truncate(
+        final File clusterDir, final AeronArchive archive, final List<Map<Long, Long>> others,
+        final AcceptedTerm accepted)
     {
+        final long recordingId = lastRecordingId(clusterDir);
+        if (Aeron.NULL_VALUE == recordingId)
+        {
+            return 0;
+        }
+        final long stopPosition = archive.getStopPosition(recordingId);
         final Map<Long, Long> own = terms(clusterDir);
         final long lastTerm = own.keySet().stream().mapToLong(Long::longValue).max().orElse(Long.MAX_VALUE);
         // A peer with no term in common belongs to another cluster that uses this address by mistake.
         final long end = others.stream().filter((terms) -> !Collections.disjoint(terms.entrySet(), own.entrySet()))
+            .filter((terms) -> Collections.max(terms.keySet()) >= accepted.termIdAt(stopPosition))
             .mapToLong((terms) -> end(terms, lastTerm)).min().orElse(Long.MAX_VALUE);
-        final long recordingId = lastRecordingId(clusterDir);
-        if (Long.MAX_VALUE == end || Aeron.NULL_VALUE == recordingId)
-        {
-            return 0;
-        }
-        final long length = archive.getStopPosition(recordingId) - end;
+        final long length = Long.MAX_VALUE == end ? 0 : stopPosition - end;
         if (length > 0)
         {
             archive.truncateRecording(recordingId, end);

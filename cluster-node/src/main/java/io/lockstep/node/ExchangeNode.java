@@ -296,7 +296,8 @@ public final class ExchangeNode implements AutoCloseable
     {
         try (AeronArchive client = contexts.connectArchive())
         {
-            UncommittedLogTruncator.truncate(contexts.clusterDir(), client, contexts.peerTerms());
+            UncommittedLogTruncator.truncate(
+                contexts.clusterDir(), client, contexts.peerTerms(), contexts.acceptedTerm());
         }
         OrphanedSnapshotPurger.purge(contexts);
     }

@@ -2,6 +2,8 @@ package io.lockstep.node;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.aeronpatch.AcceptedTerm;
+import io.lockstep.aeronpatch.AcceptedTermTracker;
 import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.ConsensusThreadExecutor;
 import io.lockstep.aeronpatch.ErrorClassifier;
@@ -119,6 +121,7 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
         {
             votes = new VoteSuppressor(consensusModule, tasks, !marker.isOfLoss());
         }
+        AcceptedTermTracker.install(consensusModule, tasks, watermark.acceptedTerm(), this::store);
         registrar = new SnapshotRegistrar(consensusModule.context(), tasks);
         role = consensusModule.context().clusterNodeRoleCounter();
         syncedEventPosition = disk::durablePosition;
@@ -126,6 +129,15 @@ final class IntegrityGuard implements SegmentRepairer.Owner, AutoCloseable
             configuration.dataDir(), watermark, syncedEventPosition, clock::confirmedTime, this::onFatalDamage);
         monitor.start();
         scrubber.start();
+    }
+
+    private void store(final AcceptedTerm accepted)
+    {
+        watermark.onAcceptedTerm(accepted);
+        if (configuration.profile().fileSyncLevel() > 0)
+        {
+            watermark.force();
+        }
     }
 
     /** The loops that {@link #start} has started. */

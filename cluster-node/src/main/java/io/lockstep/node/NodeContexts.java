@@ -14,6 +14,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.lockstep.aeronpatch.AcceptedTerm;
 import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.CanvassPositionLimiter;
 import io.lockstep.aeronpatch.ClientRequestInterceptor;
@@ -31,6 +32,7 @@ import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.ReplyHostResolver;
 import io.lockstep.aeronpatch.SessionHostPrefetcher;
 import io.lockstep.aeronpatch.SetupFrameResender;
+import io.lockstep.aeronpatch.StaleLeaderGuard;
 import io.lockstep.aeronpatch.TakeoverHeartbeatSender;
 import io.lockstep.aeronpatch.TermEndCache;
 import io.lockstep.aeronpatch.VerifyingReplayBuffer;
@@ -38,6 +40,7 @@ import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.node.clock.MajorityClock;
+import io.lockstep.node.integrity.Watermark;
 import io.lockstep.node.security.ArchiveAuthorisation;
 import io.lockstep.node.security.ChallengeAuthenticator;
 import io.lockstep.node.security.ClusterAuthorisation;
@@ -330,6 +333,7 @@ final class NodeContexts implements StorageContext
         final ConsensusModule consensusModule = ConsensusModule.launch(clock.configure(consensusModule(featureLevel)));
         DriverTimeoutExtender.extend(consensusModule.context().aeron());
         TakeoverHeartbeatSender.install(consensusModule, wakeups.awaitingDriver());
+        StaleLeaderGuard.install(consensusModule);
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;
@@ -350,6 +354,11 @@ final class NodeContexts implements StorageContext
         consensusTasks.runAfterEachCycle(replyHosts);
         consensusTasks.runAfterEachCycle(flow);
         wakeups.pollWhile(() -> flow.hasHeld() || throttle.isEnabled());
+    }
+
+    AcceptedTerm acceptedTerm()
+    {
+        return Watermark.read(configuration.dataDir()).acceptedTerm();
     }
 
     SessionHostPrefetcher sessionHostPrefetcher(final ConsensusModule consensusModule)

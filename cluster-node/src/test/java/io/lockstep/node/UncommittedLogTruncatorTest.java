@@ -124,7 +124,8 @@ class UncommittedLogTruncatorTest
             (id, position) -> true));
         try (AeronArchive client = contexts.connectArchive())
         {
-            return UncommittedLogTruncator.truncate(contexts.clusterDir(), client, contexts.peerTerms());
+            return UncommittedLogTruncator.truncate(
+                contexts.clusterDir(), client, contexts.peerTerms(), contexts.acceptedTerm());
         }
         finally
         {

@@ -1,5 +1,6 @@
 package io.lockstep.node.integrity;
 
+import io.lockstep.aeronpatch.AcceptedTerm;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.BufferUtil;
@@ -35,6 +36,9 @@ public final class Watermark implements AutoCloseable
     private static final int CANDIDATE_TERM = 2;
     private static final int EVENTS = 3;
     private static final int FIRST_PEER = 4;
+    private static final int ACCEPTED_TERM = LENGTH / SLOT_LENGTH - 3;
+    private static final int PENDING_TERM = ACCEPTED_TERM + 1;
+    private static final int PENDING_BASE = ACCEPTED_TERM + 2;
 
     private final long[] values = new long[LENGTH / SLOT_LENGTH];
     private final Object mappingLock = new Object();
@@ -120,6 +124,22 @@ public final class Watermark implements AutoCloseable
         return values[CANDIDATE_TERM] - 1;
     }
 
+    public synchronized AcceptedTerm acceptedTerm()
+    {
+        // Without its position, the pending term would count for any log.
+        final long pendingTermId = 0 == values[PENDING_BASE] ? -1 : values[PENDING_TERM] - 1;
+        return new AcceptedTerm(values[ACCEPTED_TERM] - 1, pendingTermId, values[PENDING_BASE] - 1);
+    }
+
+    /** The order of the updates keeps a kill from pairing a term with the position of another. */
+    public synchronized void onAcceptedTerm(final AcceptedTerm accepted)
+    {
+        raise(ACCEPTED_TERM, accepted.termId() + 1);
+        set(PENDING_TERM, 0);
+        set(PENDING_BASE, accepted.pendingBasePosition() + 1);
+        set(PENDING_TERM, accepted.pendingTermId() + 1);
+    }
+
     /** The end of the events that are fsynced. */
     public synchronized long eventPosition()
     {
@@ -185,7 +205,7 @@ public final class Watermark implements AutoCloseable
     }
 
     /** Fsyncs the file. Updates do not wait for that. */
-    void force()
+    public void force()
     {
         synchronized (mappingLock)
         {

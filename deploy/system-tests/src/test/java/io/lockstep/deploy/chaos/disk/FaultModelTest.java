@@ -57,7 +57,7 @@ class FaultModelTest
             case EVENTS -> "The frames are fetched from a peer, or regenerated from the log";
             case SNAPSHOT -> "The older snapshot is used, or a new one is taken";
             case CATALOG, RECORDING_LOG, RESTORE_MANIFEST -> "It is restored from that copy";
-            case NODE_STATE -> "It is written anew, with a later term";
+            case NODE_STATE -> "It is written anew, with a later term. One election follows";
             case WATERMARK, METADATA_COPY -> "It is written anew";
             case FOLDER -> "The node waits without a vote, and is rebuilt";
         };

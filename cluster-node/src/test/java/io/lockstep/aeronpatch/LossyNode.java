@@ -1,0 +1,171 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.service.Cluster;
+import io.lockstep.node.ExchangeNode;
+import io.lockstep.testing.Await;
+
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+import static io.lockstep.aeronpatch.InterruptedRebuildTest.executor;
+import static io.lockstep.aeronpatch.Reflection.read;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+/** Makes a running node lose chosen consensus messages, and pauses its consensus thread. */
+final class LossyNode
+{
+    private static final int NONE = -1;
+
+    final int id;
+    final ExchangeNode node;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
+    private final ConsensusModule module;
+    private final ConsensusModule.Context context;
+    private final ElectionInternals election;
+    private final LogPositionReader log;
+    private volatile Set<Integer> lostTemplateIds = Set.of();
+    private volatile int ignoredLeaderId = NONE;
+    private volatile boolean isPaused;
+    private volatile boolean isResumed;
+
+    LossyNode(final ExchangeNode node) throws Exception
+    {
+        this.node = node;
+        id = node.configuration().nodeId();
+        module = (ConsensusModule)read(node, "consensusModule");
+        context = module.context();
+        election = new ElectionInternals(module);
+        log = new LogPositionReader(module);
+        executor(node).run(() -> election.intercept((next) -> (buffer, offset, length, frame) ->
+        {
+            final int templateId = header.wrap(buffer, offset).templateId();
+            final boolean isIgnoredLeader = NewLeadershipTermDecoder.TEMPLATE_ID == templateId &&
+                ignoredLeaderId == newTerm.wrapAndApplyHeader(buffer, offset, header).leaderMemberId();
+            if (!isIgnoredLeader && !lostTemplateIds.contains(templateId))
+            {
+                next.onFragment(buffer, offset, length, frame);
+            }
+        }));
+    }
+
+    /** Replaces the types of messages that are lost. */
+    void loses(final Integer... templateIds)
+    {
+        lostTemplateIds = Set.of(templateIds);
+    }
+
+    /** The node does not hear that the other one leads. */
+    void ignoresLeader(final LossyNode leader)
+    {
+        ignoredLeaderId = leader.id;
+    }
+
+    /** The node still votes and follows. */
+    void stopStanding() throws Exception
+    {
+        CandidacyGuard.install(module, executor(node), () -> false);
+    }
+
+    /** The consensus thread stops before it reads the votes, as on a host that is starved of CPU. */
+    void pauseAfterItsRequests() throws ReflectiveOperationException
+    {
+        pauseOnce(() -> ElectionState.CANDIDATE_BALLOT == state() &&
+            Arrays.stream(election.members()).allMatch(ClusterMember::isBallotSent));
+    }
+
+    void pauseOnce(final BooleanSupplier condition) throws ReflectiveOperationException
+    {
+        runOnce(condition, () ->
+        {
+            isPaused = true;
+            Await.until("the node is resumed", () ->
+            {
+                // Aeron closes a client that is silent for 10 s.
+                context.aeron().conductorAgentInvoker().invoke();
+                return isResumed;
+            });
+        });
+    }
+
+    /** Runs on the consensus thread, after the first duty cycle that meets the condition. */
+    void runOnce(final BooleanSupplier condition, final Runnable action) throws ReflectiveOperationException
+    {
+        final AtomicBoolean hasRun = new AtomicBoolean();
+        executor(node).runAfterEachCycle(() ->
+        {
+            if (!hasRun.get() && condition.getAsBoolean())
+            {
+                hasRun.set(true);
+                action.run();
+            }
+        });
+    }
+
+    boolean isPaused()
+    {
+        return isPaused;
+    }
+
+    void resume()
+    {
+        isResumed = true;
+    }
+
+    /** Returns false if the node does not lead. */
+    boolean resign()
+    {
+        return assertDoesNotThrow(
+            () -> ((ConsensusInternals)read(read(node, "leaderMover"), "consensus")).resign("for the test"));
+    }
+
+    ElectionState state()
+    {
+        return ElectionState.get(context.electionStateCounter());
+    }
+
+    boolean isElected()
+    {
+        return Cluster.Role.LEADER.code() == context.clusterNodeRoleCounter().get() && ElectionState.CLOSED != state();
+    }
+
+    long termId()
+    {
+        return context.leadershipTermIdCounter().get();
+    }
+
+    long votedTermId()
+    {
+        return context.nodeStateFile().candidateTerm().candidateTermId();
+    }
+
+    long commitPosition()
+    {
+        return context.commitPositionCounter().get();
+    }
+
+    /** Valid for a leader. */
+    long publishedPosition()
+    {
+        return log.appendedPosition();
+    }
+
+    /** Valid outside an election. */
+    long recordedPosition()
+    {
+        return log.recordedPosition().get();
+    }
+
+    /** Valid during an election. */
+    long appendedPosition()
+    {
+        return election.appendPosition();
+    }
+}
