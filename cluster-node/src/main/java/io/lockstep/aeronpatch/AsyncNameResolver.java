@@ -40,7 +40,9 @@ final class AsyncNameResolver
     CompletableFuture<InetAddress> resolveAsync(final String name)
     {
         // A failed lookup must still release the request that waits for it. Aeron then reports the name as unresolved.
-        return CompletableFuture.supplyAsync(() -> resolve(name), THREADS).exceptionally((ex) -> null);
+        // Unlike supplyAsync, this also reports through the future that no thread could be started.
+        return CompletableFuture.completedFuture(name).thenApplyAsync(this::resolve, THREADS)
+            .exceptionally((ex) -> null);
     }
 
     /** Blocks, unless the host is an IP address. Returns null for an unknown name. */

@@ -9,13 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Caches the addresses of clients' host names, so that the media driver does not wait for DNS. The names of open
- * sessions are prefetched, and stay cached until those sessions end. Thread-safe; no method waits for a lookup.
+ * Caches the addresses of clients' host names for the media driver. The names of open sessions are prefetched, and stay
+ * cached until those sessions end. Thread-safe; no method waits for a lookup.
  */
 final class ClientAddressCache
 {
     /** After this time a session's name is looked up again, and any other name is evicted. */
     static final long MAX_AGE_NS = TimeUnit.MINUTES.toNanos(1);
+    static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     /** Bounds the names that unauthenticated senders can add. Those of sessions are always cached. */
     static final int MAX_NAMES = 4096;
     /** Spreads the lookups for many sessions over several calls, because each takes a thread. */
@@ -28,7 +29,7 @@ final class ClientAddressCache
     private Set<String> sessionHosts = Set.of();
 
     /** @param address null if no lookup has found the name. */
-    private record Entry(InetAddress address, long lookedUpNs)
+    private record Entry(InetAddress address, long expiryNs)
     {
     }
 
@@ -43,6 +44,18 @@ final class ClientAddressCache
     {
         final Entry entry = entryByName.get(name);
         return null == entry ? null : entry.address();
+    }
+
+    /** Whether the name is that of a session, and every lookup of it has failed. */
+    synchronized boolean isUnknown(final String name)
+    {
+        return entryByName.containsKey(name) && null == get(name);
+    }
+
+    /** Makes the next {@link #retain} look the name up again. Its address stays meanwhile. */
+    synchronized void expire(final String name)
+    {
+        entryByName.computeIfPresent(name, (key, entry) -> new Entry(entry.address(), clockNs.getAsLong()));
     }
 
     /** Starts a lookup unless one is in progress. The result is cached first, and is null for an unknown name. */
@@ -68,13 +81,14 @@ final class ClientAddressCache
     private synchronized void onAnswer(final String name, final InetAddress address)
     {
         lookupByName.remove(name);
-        if (sessionHosts.contains(name))
+        final boolean isOfSession = sessionHosts.contains(name);
+        if (null == address && isOfSession)
         {
-            entryByName.put(name, new Entry(null == address ? get(name) : address, clockNs.getAsLong()));
+            entryByName.put(name, new Entry(get(name), clockNs.getAsLong() + RETRY_INTERVAL_NS));
         }
-        else if (null != address && (entryByName.size() < MAX_NAMES || entryByName.containsKey(name)))
+        else if (null != address && (isOfSession || entryByName.size() < MAX_NAMES || entryByName.containsKey(name)))
         {
-            entryByName.put(name, new Entry(address, clockNs.getAsLong()));
+            entryByName.put(name, new Entry(address, clockNs.getAsLong() + MAX_AGE_NS));
         }
     }
 
@@ -90,6 +104,6 @@ final class ClientAddressCache
     private boolean isFresh(final String name)
     {
         final Entry entry = entryByName.get(name);
-        return null != entry && clockNs.getAsLong() - entry.lookedUpNs() < MAX_AGE_NS;
+        return null != entry && clockNs.getAsLong() - entry.expiryNs() < 0;
     }
 }

@@ -5,8 +5,10 @@ import io.aeron.driver.DefaultNameResolver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,8 @@ public final class MemberAddressTracker extends DefaultNameResolver
 
     private final Map<String, InetAddress> addressByHost = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<InetAddress>> latestLookupByHost = new ConcurrentHashMap<>();
+    /** The driver waits only once for a lookup, however many sessions share the name. */
+    private final Set<CompletableFuture<InetAddress>> awaitedLookups = Collections.newSetFromMap(new WeakHashMap<>());
     private final Set<String> hosts;
     private final AsyncNameResolver names;
     private final ClientAddressCache clients;
@@ -71,23 +75,31 @@ public final class MemberAddressTracker extends DefaultNameResolver
             return null;
         }
         final InetAddress cached = clients.get(name);
-        if (null == cached)
+        if (isReResolution)
         {
-            return awaitWithinBudget(clients.lookUp(name));
+            // The client is unreachable, and may have moved. The driver keeps its address on null, and asks again.
+            clients.lookUp(name);
+            return cached;
         }
-        // A re-resolution means that the client is unreachable, so it may have moved.
-        return isReResolution ? await(clients.lookUp(name), SHORT_TIMEOUT_NS, cached) : cached;
+        return null == cached ? awaitLookup(name) : cached;
     }
 
-    private InetAddress awaitWithinBudget(final CompletableFuture<InetAddress> lookup)
+    private InetAddress awaitLookup(final String name)
     {
+        final boolean hasFailedBefore = clients.isUnknown(name);
+        final CompletableFuture<InetAddress> lookup = clients.lookUp(name);
+        if (!awaitedLookups.add(lookup))
+        {
+            return null;
+        }
         final long startNs = System.nanoTime();
         if (startNs - periodStartNs >= BUDGET_PERIOD_NS)
         {
             periodStartNs = startNs;
             waitedNs = 0;
         }
-        final InetAddress address = await(lookup, Math.max(SHORT_TIMEOUT_NS, BUDGET_NS - waitedNs), null);
+        final long budgetNs = hasFailedBefore ? 0 : BUDGET_NS - waitedNs;
+        final InetAddress address = await(lookup, Math.max(SHORT_TIMEOUT_NS, budgetNs), null);
         waitedNs += System.nanoTime() - startNs;
         return address;
     }

@@ -16,8 +16,8 @@ import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
  * Resolves the host names in a request's reply channel before Aeron sees the request. Only that request waits for DNS.
- * Aeron would resolve the names in the media driver, where all other requests wait behind them. The driver now finds
- * them in the {@link ClientAddressCache}.
+ * Aeron would resolve the names in the media driver, where all other requests wait behind them. The driver then finds
+ * the endpoints in the {@link ClientAddressCache}.
  * <p>
  * Confined to the thread of one agent, which must {@link #run()} it after each duty cycle.
  */
@@ -44,7 +44,7 @@ public final class ReplyHostResolver implements Runnable
         final DirectBuffer buffer, final int offset, final int length, final Header frame, final FragmentHandler next)
     {
         final ReplyChannelRequest request = new ReplyChannelRequest(buffer, offset, length);
-        // An election blocks on requests that name a member, so those use the tracker's last known address instead.
+        // A member's name has a last known address. Its requests must not wait, because an election may wait for them.
         final NamedChannel channel = new NamedChannel(request.channel(), members::isMemberHost);
         final int weight = channel.names().size() + length / BYTES_PER_LOOKUP;
         if (channel.names().isEmpty() || lookupCount + weight > MAX_LOOKUPS)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Has every node resolve the reply hosts of the open sessions in the background. A new leader opens all reply channels
@@ -20,12 +21,17 @@ public final class SessionHostPrefetcher
 
     private final MemberAddressTracker members;
     private final List<?> sessions;
+    private final Field sessionId;
     private final Field responseChannel;
     private volatile boolean isScanRequested;
-    private volatile List<String> scannedChannels = List.of();
-    private List<String> channels = List.of();
+    private volatile List<Session> scannedSessions = List.of();
+    private List<Session> knownSessions = List.of();
     private Set<String> hosts = Set.of();
     private long scanDeadlineNs = System.nanoTime();
+
+    private record Session(long id, String replyChannel)
+    {
+    }
 
     public SessionHostPrefetcher(
         final ConsensusModule consensusModule, final ConsensusThreadExecutor executor,
@@ -36,7 +42,9 @@ public final class SessionHostPrefetcher
         {
             sessions = (List<?>)Reflection.read(
                 Reflection.read(Reflection.read(consensusModule, "conductor"), "sessionManager"), "sessions");
-            responseChannel = Reflection.field(Class.forName("io.aeron.cluster.ClusterSession"), "responseChannel");
+            final Class<?> type = Class.forName("io.aeron.cluster.ClusterSession");
+            sessionId = Reflection.field(type, "id");
+            responseChannel = Reflection.field(type, "responseChannel");
         }
         catch (final ReflectiveOperationException ex)
         {
@@ -54,18 +62,25 @@ public final class SessionHostPrefetcher
             scanDeadlineNs = nowNs + SCAN_INTERVAL_NS;
             isScanRequested = true;
         }
-        final List<String> scanned = scannedChannels;
-        if (!scanned.equals(channels))
+        final List<Session> scanned = scannedSessions;
+        if (!scanned.equals(knownSessions))
         {
-            channels = scanned;
-            hosts = scanned.stream()
-                .flatMap((channel) -> new NamedChannel(channel, members::isMemberHost).names().stream())
-                .collect(Collectors.toSet());
+            // A client that has moved logs on with the same name.
+            final Set<Session> known = Set.copyOf(knownSessions);
+            scanned.stream().filter((session) -> !known.contains(session)).flatMap(this::hostsOf)
+                .forEach(members.clients()::expire);
+            knownSessions = scanned;
+            hosts = scanned.stream().flatMap(this::hostsOf).collect(Collectors.toSet());
         }
         members.clients().retain(hosts);
     }
 
-    /** Runs on the consensus module's thread, so it only copies references. */
+    private Stream<String> hostsOf(final Session session)
+    {
+        return new NamedChannel(session.replyChannel(), members::isMemberHost).names().stream();
+    }
+
+    /** Runs on the consensus module's thread, so it does not parse the channels. */
     private void scanIfRequested()
     {
         if (!isScanRequested)
@@ -73,18 +88,18 @@ public final class SessionHostPrefetcher
             return;
         }
         isScanRequested = false;
-        final List<String> scanned = new ArrayList<>(sessions.size());
+        final List<Session> scanned = new ArrayList<>(sessions.size());
         try
         {
             for (final Object session : sessions)
             {
-                scanned.add((String)responseChannel.get(session));
+                scanned.add(new Session(sessionId.getLong(session), (String)responseChannel.get(session)));
             }
         }
         catch (final IllegalAccessException ex)
         {
             throw Reflection.unreachable(ex);
         }
-        scannedChannels = scanned;
+        scannedSessions = scanned;
     }
 }

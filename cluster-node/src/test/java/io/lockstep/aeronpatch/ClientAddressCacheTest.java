@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -99,16 +100,29 @@ class ClientAddressCacheTest
     }
 
     @Test
-    void shouldPrefetchFurtherNamesWhileTheFirstAreSlow()
+    void shouldPrefetchFurtherNamesWhileTheFirstAreSlow() throws ReflectiveOperationException
     {
         answer = new CompletableFuture<>();
-        final Set<String> hosts = names(2 * MAX_PREFETCHES_PER_CALL);
+        final Set<String> hosts = names(3 * MAX_PREFETCHES_PER_CALL);
 
         cache.retain(hosts);
         cache.retain(hosts);
-        answer.complete(ADDRESS);
 
-        Await.until("all names are cached", () -> hosts.stream().map(cache::get).allMatch(ADDRESS::equals));
+        assertEquals(2 * MAX_PREFETCHES_PER_CALL, ((Map<?, ?>)Reflection.read(cache, "lookupByName")).size());
+    }
+
+    @Test
+    void shouldRetryAnUnknownNameSoon()
+    {
+        answer = CompletableFuture.completedFuture(null);
+        cache.retain(Set.of(FIRM));
+        Await.until("the lookup has failed", () -> cache.isUnknown(FIRM));
+        answer = CompletableFuture.completedFuture(ADDRESS);
+
+        nowNs.set(ClientAddressCache.RETRY_INTERVAL_NS);
+        cache.retain(Set.of(FIRM));
+
+        Await.until("the name is known", () -> ADDRESS.equals(cache.get(FIRM)));
     }
 
     private static Set<String> names(final int count)

@@ -91,6 +91,17 @@ class MemberAddressTrackerTest
         Await.until("the client has moved", () -> newAddress.equals(resolve("firm.test")));
     }
 
+    /** Even the short timeout for each request would exceed the timeout of this test. */
+    @Test
+    void shouldNeitherWaitTwiceForOneLookupNorForAReResolution()
+    {
+        for (int i = 0; i < 2_000; i++)
+        {
+            assertNull(resolve("firm.test"));
+            assertNull(tracker.resolve("gone.test", "endpoint", true));
+        }
+    }
+
     /** A full wait for each name would exceed the timeout of this test. */
     @Test
     void shouldShareOneBudgetBetweenOtherHosts()

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -77,7 +78,28 @@ class SlowDnsTest
         new TestTrading(client).stateHash();
 
         assertEquals(sessionId, client.sessionId());
-        assertFalse(dnsRecovered.isDone());
+    }
+
+    @Test
+    void shouldLetEachNodeResolveTheNameOfEachNewSession() throws Exception
+    {
+        final int followerId = (start(3) + 1) % nodeCount;
+        final ClientAddressCache cache = tracker(followerId).clients();
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY, NAMED_CHANNEL)).stateHash();
+        Await.until("the follower has cached the name", () -> null != cache.get(CLIENT_HOST));
+        // With a frozen clock, only a new session can cause a lookup.
+        field(ClientAddressCache.class, "clockNs").set(cache, frozenAt(System.nanoTime()));
+        final InetAddress otherAddress = resolve("127.0.0.2");
+        replaceDns(followerId, (name) -> CLIENT_HOST.equals(name) ? otherAddress : resolve(name));
+
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY, NAMED_CHANNEL)).stateHash();
+
+        Await.until("the follower has its own answer", () -> otherAddress.equals(cache.get(CLIENT_HOST)));
+    }
+
+    private static LongSupplier frozenAt(final long timeNs)
+    {
+        return () -> timeNs;
     }
 
     @Test
@@ -215,8 +237,14 @@ class SlowDnsTest
     {
         for (int nodeId = 0; nodeId < nodeCount; nodeId++)
         {
-            field(AsyncNameResolver.class, "dns").set(read(tracker(nodeId), "names"), dns);
+            replaceDns(nodeId, dns);
         }
+    }
+
+    private void replaceDns(final int nodeId, final Function<String, InetAddress> dns)
+        throws ReflectiveOperationException
+    {
+        field(AsyncNameResolver.class, "dns").set(read(tracker(nodeId), "names"), dns);
     }
 
     private MemberAddressTracker tracker(final int nodeId)
