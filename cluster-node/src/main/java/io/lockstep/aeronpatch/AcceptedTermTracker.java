@@ -8,6 +8,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
+import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
@@ -19,8 +20,8 @@ import java.util.function.Consumer;
  * <p>
  * A new leader of Aeron Cluster 1.51 commits the entries of earlier terms as soon as a quorum holds them. The nodes
  * record its term only afterwards. Until then they would vote for the leader of a term in between, which may lack those
- * entries. This is figure 8 of the Raft paper. A follower that catches up also acknowledges entries before it records
- * their term.
+ * entries. This is figure 8 of the Raft paper. The tracker also makes a follower record a term before it acknowledges
+ * that term's entries.
  * <p>
  * Confined to the consensus module's thread.
  */
@@ -28,6 +29,7 @@ public final class AcceptedTermTracker
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
+    private final VoteDecoder vote = new VoteDecoder();
     private final ConsensusModule.Context context;
     private final ElectionInternals election;
     private final Consumer<AcceptedTerm> store;
@@ -55,6 +57,7 @@ public final class AcceptedTermTracker
         tracker.election.intercept(
             (next) -> (buffer, offset, length, frame) -> tracker.onMessage(next, buffer, offset, length, frame));
         executor.runDuringElections(tracker.context.electionStateCounter(), tracker::onCycle);
+        TakeoverQuorumFilter.install(consensusModule, executor, () -> tracker.accepted.pendingBasePosition());
     }
 
     private void onMessage(
@@ -80,14 +83,41 @@ public final class AcceptedTermTracker
             next.onFragment(buffer, offset, length, frame);
             if (isCopyingOrReplaying())
             {
-                // Aeron has truncated any fork, so the log is a prefix of the leader's.
-                newTerm.wrapAndApplyHeader(buffer, offset, header);
-                accept(newTerm.leadershipTermId(), newTerm.termBaseLogPosition());
+                onLeader(newTerm.wrapAndApplyHeader(buffer, offset, header));
             }
+        }
+        else if (VoteDecoder.TEMPLATE_ID == templateId && ElectionState.CANDIDATE_BALLOT == election.state())
+        {
+            next.onFragment(buffer, offset, length, frame);
+            onVote(vote.wrapAndApplyHeader(buffer, offset, header));
         }
         else
         {
             next.onFragment(buffer, offset, length, frame);
+        }
+    }
+
+    /** Aeron has truncated any fork by now, so the log is a prefix of the leader's. */
+    private void onLeader(final NewLeadershipTermDecoder leader)
+    {
+        accept(leader.leadershipTermId(), leader.termBaseLogPosition());
+        // Aeron records a term only after it has copied and acknowledged it. An interrupted copy would be truncated.
+        final boolean copiesNextTerm = ElectionState.FOLLOWER_LOG_REPLICATION == election.state() &&
+            election.appendPosition() == leader.nextTermBaseLogPosition() &&
+            election.appendPosition() < leader.nextLogPosition();
+        if (copiesNextTerm)
+        {
+            election.recordTerm(leader.nextLeadershipTermId());
+        }
+    }
+
+    /** Aeron counts a voter's position as an acknowledgement, but a log of another term may be a fork. */
+    private void onVote(final VoteDecoder ballot)
+    {
+        final ClusterMember voter = ClusterMember.findMember(election.members(), ballot.followerMemberId());
+        if (null != voter && ballot.logLeadershipTermId() != termId())
+        {
+            voter.logPosition(0);
         }
     }
 
@@ -114,14 +144,14 @@ public final class AcceptedTermTracker
     }
 
     /**
-     * The leader of a skipped term has recorded where its own log then ended. It would take this node's later entries
-     * for a fork, so the node leaves their term before it applies them.
+     * Records the leader's term before the node applies entries, if a term was skipped. The winner of the skipped term
+     * has recorded an earlier end for the term of those entries. It would otherwise take them for a fork.
      */
     private void beforeReplay(final long commitPosition)
     {
         if (recordedTermId() + 1 < election.leaderTermId() && commitPosition >= election.appendPosition())
         {
-            election.recordLeaderTerm();
+            election.recordTerm(election.leaderTermId());
         }
     }
 
@@ -130,7 +160,7 @@ public final class AcceptedTermTracker
     {
         if (recordedTermId() < election.leaderTermId())
         {
-            election.recordLeaderTerm();
+            election.recordTerm(election.leaderTermId());
         }
     }
 

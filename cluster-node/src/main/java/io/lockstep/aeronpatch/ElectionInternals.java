@@ -106,11 +106,7 @@ final class ElectionInternals
 
     void logTermId(final long termId)
     {
-        call(() ->
-        {
-            logTermId.setLong(election.get(agent), termId);
-            return null;
-        });
+        set(logTermId, termId);
     }
 
     /** The commit position that the leader has announced to this follower. */
@@ -119,11 +115,17 @@ final class ElectionInternals
         return get(notifiedCommitPosition);
     }
 
-    /** Enters the leader's term in the recording log, where it starts at the end of this node's log. */
-    void recordLeaderTerm()
+    /** The follower then acknowledges its log, and replays nothing until the next announcement. */
+    void forgetCommitPosition()
+    {
+        set(notifiedCommitPosition, 0);
+    }
+
+    /** Enters a term in the recording log, where it starts at the end of this node's log. */
+    void recordTerm(final long termId)
     {
         call(() -> recordTerm.invoke(election.get(agent),
-            leaderTermId(), appendPosition(), Aeron.NULL_VALUE, context.clusterClock().timeNanos()));
+            termId, appendPosition(), Aeron.NULL_VALUE, context.clusterClock().timeNanos()));
     }
 
     /** Returns false if the request was not sent. */
@@ -142,6 +144,15 @@ final class ElectionInternals
     private long get(final Field field)
     {
         return call(() -> field.getLong(election.get(agent)));
+    }
+
+    private void set(final Field field, final long value)
+    {
+        call(() ->
+        {
+            field.setLong(election.get(agent), value);
+            return null;
+        });
     }
 
     private static <T> T call(final ReflectiveCall<T> action)

@@ -119,7 +119,7 @@ public final class StaleLeaderGuard implements FragmentHandler
         else if (nowNs - deposalDeadlineNs >= 0)
         {
             deposalDeadlineNs = nowNs + graceNs;
-            LOG.warn("deposing node {}, because it leads term {} and this node has voted in term {}",
+            LOG.warn("deposing node {}, because it leads term {} and this node has seen a ballot for term {}",
                 leaderId, termId, minTermId);
             depose(ClusterMember.findMember(election.members(), leaderId), minTermId);
         }

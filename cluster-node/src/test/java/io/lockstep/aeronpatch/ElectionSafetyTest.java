@@ -14,7 +14,6 @@ import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,20 +24,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** One follower votes for the other, and the leader misses that ballot. Each test loses chosen consensus messages. */
+/** Drives elections through rare orders of events, by losing chosen consensus messages and pausing nodes. */
 @Tag("system")
 @Timeout(180)
 class ElectionSafetyTest
 {
     private static final int NODES = 3;
+    private static final int FORK_LENGTH = 32 * 1024;
     private static final int CANVASS = CanvassPositionDecoder.TEMPLATE_ID;
     private static final int REQUEST_VOTE = RequestVoteDecoder.TEMPLATE_ID;
     private static final int VOTE = VoteDecoder.TEMPLATE_ID;
@@ -52,23 +53,20 @@ class ElectionSafetyTest
     private LossyNode candidate;
     private LossyNode voter;
 
-    @BeforeEach
-    void startCluster() throws Exception
+    private void start(final int nodeCount) throws Exception
     {
-        cluster = TestCluster.prepare(NODES);
-        // The leader must outlast the restart of its only follower.
+        cluster = TestCluster.prepare(nodeCount);
         cluster.leaderTimeout(Duration.ofSeconds(5));
-        cluster.configure(Map.of("leader.host.timeout.ms", "5000"));
-        for (int id = 0; id < NODES; id++)
+        for (int id = 0; id < nodeCount; id++)
         {
             cluster.start(id);
         }
         final int leaderId = cluster.awaitReady();
         trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
         trading.setUp();
-        for (int i = 0; i < NODES; i++)
+        for (int i = 0; i < nodeCount; i++)
         {
-            nodes.add(new LossyNode(cluster.node((leaderId + i) % NODES)));
+            nodes.add(new LossyNode(cluster.node((leaderId + i) % nodeCount)));
         }
         leader = nodes.get(0);
         candidate = nodes.get(1);
@@ -86,14 +84,15 @@ class ElectionSafetyTest
     @ValueSource(booleans = {false, true})
     void shouldKeepADepositAlthoughAPausedCandidateHasAMajority(final boolean restartsVoter) throws Exception
     {
+        start(NODES);
         candidate.pauseAfterItsRequests();
         holdBallot();
+        Await.until("the candidate is paused", candidate::isPaused);
         if (restartsVoter)
         {
             cluster.stop(voter.id);
             cluster.start(voter.id);
         }
-        Await.until("the candidate is paused", candidate::isPaused);
         leader.loses();
         voter.loses();
         candidate.loses();
@@ -112,6 +111,7 @@ class ElectionSafetyTest
     @Test
     void shouldRejoinWithoutAnElectionOnceTheCandidateHasLost() throws Exception
     {
+        start(NODES);
         final long termId = leader.termId();
         voter.stopStanding();
         holdBallot(VOTE);
@@ -132,6 +132,7 @@ class ElectionSafetyTest
     @Test
     void shouldDeposeALeaderThatIsStillInItsElection() throws Exception
     {
+        start(NODES);
         nodes.forEach((node) -> node.loses(NEW_TERM, COMMIT));
         final CompletableFuture<Void> hasWinner = new CompletableFuture<>();
         for (final LossyNode node : nodes)
@@ -165,6 +166,7 @@ class ElectionSafetyTest
     @ValueSource(booleans = {false, true})
     void shouldKeepAnOrderOfAnEarlierTermThatANewLeaderHasCommitted(final boolean restartsVoter) throws Exception
     {
+        start(NODES);
         leader.ignoresLeader(candidate);
         voter.ignoresLeader(candidate);
         candidate.pauseOnce(() -> ElectionState.LEADER_READY == candidate.state());
@@ -197,9 +199,111 @@ class ElectionSafetyTest
         assertFalse(hasFailed());
     }
 
+    @Test
+    void shouldNotCountTheVoteOfAForkedLogAsAnAcknowledgement() throws Exception
+    {
+        start(NODES);
+        final LossyNode forked = leader;
+        forked.ignoresLeader(candidate);
+        forked.stopStanding();
+        voter.stopStanding();
+        candidate.pauseOnce(candidate::isElected);
+        holdBallot();
+        Await.until("the candidate has won", candidate::isPaused);
+        final long forkPosition = forked.publishedPosition();
+        Await.until("the old leader has a long fork", () ->
+        {
+            trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "forked");
+            return forked.publishedPosition() > forkPosition + FORK_LENGTH;
+        });
+        Await.until("it is recorded", () -> forked.recordedPosition() > forkPosition + FORK_LENGTH);
+        candidate.loses();
+        voter.loses();
+        candidate.resume();
+        Await.until("the next term runs", () -> candidate.node.isReady() && voter.node.isReady());
+        candidate.keepQuorum();
+        voter.ignoresLeader(candidate);
+        AbandonedLeaderTest.abandonLeader(voter.node);
+        Await.until("the voter has left", () -> ElectionState.CANVASS == voter.state());
+        Await.until("only the leader has the last entry", () ->
+        {
+            trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "in-the-next-term");
+            return candidate.publishedPosition() > voter.appendedPosition();
+        });
+        Await.until("it is recorded", () -> candidate.recordedPosition() > voter.appendedPosition());
+
+        forked.loses(COMMIT);
+        candidate.runOnce(() -> ElectionState.CANDIDATE_BALLOT == candidate.state(), () -> candidate.loses(CANVASS));
+        final AtomicInteger cyclesAsLeader = new AtomicInteger();
+        final CompletableFuture<ElectionState> state = new CompletableFuture<>();
+        candidate.runOnce(() -> candidate.isElected() && cyclesAsLeader.incrementAndGet() > 1,
+            () -> state.complete(candidate.state()));
+        Await.until("the forked leader resigns", forked::resign);
+        Await.until("the next leader resigns", candidate::resign);
+
+        assertEquals(ElectionState.LEADER_LOG_REPLICATION, state.get(), "no quorum has the leader's log");
+    }
+
+    @Test
+    void shouldRecordATermBeforeItAcknowledgesItsEntries() throws Exception
+    {
+        start(NODES);
+        voter.stopStanding();
+        voter.loses(NEW_TERM);
+        final long missedTermId = electAgain();
+        final long termId = electAgain();
+        final AtomicLong recordedInCopy = new AtomicLong();
+        final CompletableFuture<Long> recordedInCatchUp = new CompletableFuture<>();
+        voter.runOnce(() ->
+        {
+            if (ElectionState.FOLLOWER_LOG_REPLICATION == voter.state() && voter.recordedTermId() <= missedTermId)
+            {
+                recordedInCopy.set(voter.recordedTermId());
+            }
+            return ElectionState.FOLLOWER_CATCHUP_AWAIT == voter.state();
+        }, () -> recordedInCatchUp.complete(voter.recordedTermId()));
+
+        voter.loses();
+
+        assertEquals(termId, recordedInCatchUp.get());
+        assertEquals(missedTermId, recordedInCopy.get());
+    }
+
+    @Test
+    void shouldNotCommitWithVotersThatHaveNotHeardWhoWonAmongFiveNodes() throws Exception
+    {
+        start(5);
+        final CompletableFuture<ElectionState> state = new CompletableFuture<>();
+        for (final LossyNode node : nodes)
+        {
+            node.loses(NEW_TERM);
+            final AtomicInteger cyclesAsLeader = new AtomicInteger();
+            node.runOnce(() -> node.isElected() && cyclesAsLeader.incrementAndGet() > 1,
+                () -> state.complete(node.state()));
+        }
+        Await.until("the leader resigns", leader::resign);
+
+        assertEquals(ElectionState.LEADER_LOG_REPLICATION, state.get());
+
+        nodes.forEach(LossyNode::loses);
+        cluster.awaitReady();
+        assertEquals(RejectCode.NONE, trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "after-election"));
+    }
+
+    /** Returns the next term, once it has committed an entry. The voter takes no part in it. */
+    private long electAgain()
+    {
+        final long termId = Math.max(leader.termId(), candidate.termId());
+        Await.until("the leader resigns", () -> leader.resign() || candidate.resign());
+        Await.until("the next term runs", () -> Stream.of(leader, candidate)
+            .allMatch((node) -> node.node.isReady() && node.node.status().leadershipTermId() > termId));
+        return leader.termId();
+    }
+
     /** The leader is paused meanwhile, so that both followers leave with equal logs. */
     private void holdBallot(final Integer... lostByCandidate) throws Exception
     {
+        leader.keepQuorum();
         leader.loses(REQUEST_VOTE, COMMIT);
         voter.loses(NEW_TERM, CANVASS);
         candidate.loses(Stream.concat(Stream.of(NEW_TERM), Stream.of(lostByCandidate)).toArray(Integer[]::new));

@@ -68,6 +68,13 @@ final class LossyNode
         ignoredLeaderId = leader.id;
     }
 
+    /** The leader does not step down while its followers are silent. */
+    void keepQuorum() throws ReflectiveOperationException
+    {
+        executor(node).runAfterEachCycle(() -> Arrays.stream(election.members())
+            .forEach((member) -> member.timeOfLastAppendPositionNs(context.clusterClock().timeNanos())));
+    }
+
     /** The node still votes and follows. */
     void stopStanding() throws Exception
     {
@@ -146,9 +153,10 @@ final class LossyNode
         return context.nodeStateFile().candidateTerm().candidateTermId();
     }
 
-    long commitPosition()
+    /** Call it on the consensus thread. */
+    long recordedTermId()
     {
-        return context.commitPositionCounter().get();
+        return context.recordingLog().findLastTerm().leadershipTermId;
     }
 
     /** Valid for a leader. */
