@@ -9,12 +9,14 @@ import io.aeron.cluster.service.Cluster;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.testing.Await;
 
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 import static io.lockstep.aeronpatch.InterruptedRebuildTest.executor;
+import static io.lockstep.aeronpatch.Reflection.method;
 import static io.lockstep.aeronpatch.Reflection.read;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -84,21 +86,30 @@ final class LossyNode
     /** The consensus thread stops before it reads the votes, as on a host that is starved of CPU. */
     void pauseAfterItsRequests() throws ReflectiveOperationException
     {
-        pauseOnce(() -> ElectionState.CANDIDATE_BALLOT == state() &&
-            Arrays.stream(election.members()).allMatch(ClusterMember::isBallotSent));
+        final Object adapter = read(read(module, "conductor"), "consensusAdapter");
+        final Method poll = method(adapter.getClass(), "poll", int.class);
+        runOnce(() -> ElectionState.CANDIDATE_BALLOT == state() &&
+            Arrays.stream(election.members()).allMatch(ClusterMember::isBallotSent), () ->
+            {
+                pause();
+                // One duty cycle reads only a few messages. The ballot would time out before the votes are among them.
+                assertDoesNotThrow(() -> poll.invoke(adapter, Integer.MAX_VALUE));
+            });
     }
 
     void pauseOnce(final BooleanSupplier condition) throws ReflectiveOperationException
     {
-        runOnce(condition, () ->
+        runOnce(condition, this::pause);
+    }
+
+    private void pause()
+    {
+        isPaused = true;
+        Await.until("the node is resumed", () ->
         {
-            isPaused = true;
-            Await.until("the node is resumed", () ->
-            {
-                // Aeron closes a client that is silent for 10 s.
-                context.aeron().conductorAgentInvoker().invoke();
-                return isResumed;
-            });
+            // Aeron closes a client that is silent for 10 s.
+            context.aeron().conductorAgentInvoker().invoke();
+            return isResumed;
         });
     }
 
