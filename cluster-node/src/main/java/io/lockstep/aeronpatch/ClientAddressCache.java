@@ -2,6 +2,7 @@ package io.lockstep.aeronpatch;
 
 import java.net.InetAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,8 @@ final class ClientAddressCache
 
     private final Map<String, Entry> entryByName = new HashMap<>();
     private final Map<String, CompletableFuture<InetAddress>> lookupByName = new HashMap<>();
+    /** The pending lookups of these names began before a logon, and may return the client's old address. */
+    private final Set<String> outdatedLookups = new HashSet<>();
     private final AsyncNameResolver names;
     private final LongSupplier clockNs;
     private Set<String> sessionHosts = Set.of();
@@ -56,6 +59,10 @@ final class ClientAddressCache
     synchronized void expire(final String name)
     {
         entryByName.computeIfPresent(name, (key, entry) -> new Entry(entry.address(), clockNs.getAsLong()));
+        if (lookupByName.containsKey(name))
+        {
+            outdatedLookups.add(name);
+        }
     }
 
     /** Starts a lookup unless one is in progress. The result is cached first, and is null for an unknown name. */
@@ -89,6 +96,10 @@ final class ClientAddressCache
         else if (null != address && (isOfSession || entryByName.size() < MAX_NAMES || entryByName.containsKey(name)))
         {
             entryByName.put(name, new Entry(address, clockNs.getAsLong() + MAX_AGE_NS));
+        }
+        if (outdatedLookups.remove(name))
+        {
+            expire(name);
         }
     }
 

@@ -53,6 +53,23 @@ class ClientAddressCacheTest
     }
 
     @Test
+    void shouldNotTrustALookupThatBeganBeforeTheLogon() throws UnknownHostException
+    {
+        final CompletableFuture<InetAddress> oldAnswer = new CompletableFuture<>();
+        answer = oldAnswer;
+        final CompletableFuture<InetAddress> lookup = cache.lookUp(FIRM);
+        cache.expire(FIRM);
+        oldAnswer.complete(ADDRESS);
+        assertEquals(ADDRESS, lookup.join());
+        final InetAddress newAddress = InetAddress.getByName("127.0.0.2");
+        answer = CompletableFuture.completedFuture(newAddress);
+
+        cache.retain(Set.of(FIRM));
+
+        Await.until("the name is refreshed", () -> newAddress.equals(cache.get(FIRM)));
+    }
+
+    @Test
     void shouldKeepTheAddressOfASessionThroughAnOutage()
     {
         cache.lookUp(FIRM).join();
