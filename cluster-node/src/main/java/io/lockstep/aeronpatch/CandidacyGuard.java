@@ -6,11 +6,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import org.agrona.DirectBuffer;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.function.BooleanSupplier;
-
-import static io.lockstep.aeronpatch.Reflection.field;
 
 /**
  * Keeps a node from standing for election while a condition holds. The node still follows, and still votes for a
@@ -25,24 +21,13 @@ public final class CandidacyGuard
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final RequestVoteDecoder request = new RequestVoteDecoder();
-    private final ConsensusModule.Context context;
+    private final ElectionInternals election;
     private final BooleanSupplier mayStand;
-    private final Object agent;
-    private final Field election;
-    private final Field logTermId;
-    private final Field appendPosition;
-    private final Method changeState;
 
     private CandidacyGuard(final ConsensusModule consensusModule, final BooleanSupplier mayStand)
-        throws ReflectiveOperationException
     {
+        election = new ElectionInternals(consensusModule);
         this.mayStand = mayStand;
-        context = consensusModule.context();
-        agent = Reflection.read(consensusModule, "conductor");
-        election = field(agent.getClass(), "election");
-        logTermId = field(election.getType(), "logLeadershipTermId");
-        appendPosition = field(election.getType(), "appendPosition");
-        changeState = Reflection.method(election.getType(), "state", ElectionState.class, long.class, String.class);
     }
 
     /**
@@ -54,38 +39,23 @@ public final class CandidacyGuard
     public static void install(
         final ConsensusModule consensusModule, final ConsensusThreadExecutor executor, final BooleanSupplier mayStand)
     {
-        try
+        final CandidacyGuard guard = new CandidacyGuard(consensusModule, mayStand);
+        guard.election.intercept((next) -> (buffer, offset, length, frame) ->
         {
-            final CandidacyGuard guard = new CandidacyGuard(consensusModule, mayStand);
-            ConsensusInterceptor.install(guard.agent, (next) -> (buffer, offset, length, frame) ->
+            if (!guard.abstains(buffer, offset))
             {
-                if (!guard.abstains(buffer, offset))
-                {
-                    next.onFragment(buffer, offset, length, frame);
-                }
-            });
-            executor.runDuringElections(guard.context.electionStateCounter(), guard::withdrawNomination);
-        }
-        catch (final ReflectiveOperationException ex)
-        {
-            throw Reflection.unreachable(ex);
-        }
+                next.onFragment(buffer, offset, length, frame);
+            }
+        });
+        executor.runDuringElections(consensusModule.context().electionStateCounter(), guard::withdrawNomination);
     }
 
     /** A nominated node requests votes in its next duty cycle at the earliest. */
     private void withdrawNomination()
     {
-        if (ElectionState.NOMINATE.code() == context.electionStateCounter().getPlain() && !mayStand.getAsBoolean())
+        if (ElectionState.NOMINATE == election.state() && !mayStand.getAsBoolean())
         {
-            try
-            {
-                changeState.invoke(
-                    election.get(agent), ElectionState.CANVASS, context.clusterClock().timeNanos(), "may not stand");
-            }
-            catch (final ReflectiveOperationException ex)
-            {
-                throw Reflection.unreachable(ex);
-            }
+            election.canvassAgain("may not stand");
         }
     }
 
@@ -96,21 +66,13 @@ public final class CandidacyGuard
             return false;
         }
         request.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
-        try
-        {
-            final Object current = election.get(agent);
-            return null != current && hasLongerLog(current) && !mayStand.getAsBoolean();
-        }
-        catch (final ReflectiveOperationException ex)
-        {
-            throw Reflection.unreachable(ex);
-        }
+        return ElectionState.CLOSED != election.state() && hasLongerLog() && !mayStand.getAsBoolean();
     }
 
-    private boolean hasLongerLog(final Object current) throws ReflectiveOperationException
+    private boolean hasLongerLog()
     {
-        final long termId = logTermId.getLong(current);
+        final long termId = election.logTermId();
         return termId > request.logLeadershipTermId() ||
-            termId == request.logLeadershipTermId() && appendPosition.getLong(current) > request.logPosition();
+            termId == request.logLeadershipTermId() && election.appendPosition() > request.logPosition();
     }
 }

@@ -33,6 +33,7 @@ final class ElectionInternals
     private final Field appendPosition;
     private final Field notifiedCommitPosition;
     private final Method recordTerm;
+    private final Method changeState;
     private final Method requestVote;
     private final Method canvassPosition;
 
@@ -52,6 +53,7 @@ final class ElectionInternals
             notifiedCommitPosition = field(election.getType(), "notifiedCommitPosition");
             recordTerm = method(
                 election.getType(), "ensureRecordingLogCoherent", long.class, long.class, long.class, long.class);
+            changeState = method(election.getType(), "state", ElectionState.class, long.class, String.class);
             final Class<?>[] parameters = {ExclusivePublication.class, long.class, long.class, long.class, int.class};
             requestVote = method(publisher.getClass(), "requestVote", parameters);
             canvassPosition = method(publisher.getClass(), "canvassPosition", parameters);
@@ -126,6 +128,13 @@ final class ElectionInternals
     {
         call(() -> recordTerm.invoke(election.get(agent),
             termId, appendPosition(), Aeron.NULL_VALUE, context.clusterClock().timeNanos()));
+    }
+
+    /** Valid only in a state that has no replay, replication or log subscription open. */
+    void canvassAgain(final String reason)
+    {
+        call(() -> changeState.invoke(
+            election.get(agent), ElectionState.CANVASS, context.clusterClock().timeNanos(), reason));
     }
 
     /** Returns false if the request was not sent. */

@@ -102,9 +102,10 @@ final class TakeoverQuorumFilter
                 next.onFragment(buffer, offset, length, frame);
             }
         }
-        else if (CanvassPositionDecoder.TEMPLATE_ID == templateId)
+        else if (CanvassPositionDecoder.TEMPLATE_ID == templateId &&
+            ledTermId != canvass.wrapAndApplyHeader(buffer, offset, header).logLeadershipTermId())
         {
-            canvass.wrapAndApplyHeader(buffer, offset, header);
+            // A member that has recorded the term has accepted it, so its canvass is not capped.
             final long ackedPosition = Math.max(0, ackedPositionByMember.get(canvass.followerMemberId()));
             copy.putBytes(0, buffer, offset, length);
             cappedCanvass.wrap(copy, MessageHeaderDecoder.ENCODED_LENGTH)

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,18 +55,9 @@ class ElectionSafetyTest
     private void start(final int nodeCount) throws Exception
     {
         cluster = TestCluster.prepare(nodeCount);
-        cluster.leaderTimeout(Duration.ofSeconds(5));
-        for (int id = 0; id < nodeCount; id++)
-        {
-            cluster.start(id);
-        }
-        final int leaderId = cluster.awaitReady();
+        nodes.addAll(LossyNode.startAll(cluster, nodeCount));
         trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
         trading.setUp();
-        for (int i = 0; i < nodeCount; i++)
-        {
-            nodes.add(new LossyNode(cluster.node((leaderId + i) % nodeCount)));
-        }
         leader = nodes.get(0);
         candidate = nodes.get(1);
         voter = nodes.get(2);
@@ -233,7 +223,7 @@ class ElectionSafetyTest
         Await.until("it is recorded", () -> candidate.recordedPosition() > voter.appendedPosition());
 
         forked.loses(COMMIT);
-        candidate.runOnce(() -> ElectionState.CANDIDATE_BALLOT == candidate.state(), () -> candidate.loses(CANVASS));
+        candidate.runOnce(candidate::isElected, () -> candidate.loses(CANVASS));
         final AtomicInteger cyclesAsLeader = new AtomicInteger();
         final CompletableFuture<ElectionState> state = new CompletableFuture<>();
         candidate.runOnce(() -> candidate.isElected() && cyclesAsLeader.incrementAndGet() > 1,

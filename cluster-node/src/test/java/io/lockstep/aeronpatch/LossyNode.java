@@ -8,12 +8,17 @@ import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.TestCluster;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 import static io.lockstep.aeronpatch.InterruptedRebuildTest.executor;
 import static io.lockstep.aeronpatch.Reflection.method;
@@ -56,6 +61,20 @@ final class LossyNode
                 next.onFragment(buffer, offset, length, frame);
             }
         }));
+    }
+
+    /** Starts a prepared cluster. The leader is first in the result. */
+    static List<LossyNode> startAll(final TestCluster cluster, final int nodeCount) throws Exception
+    {
+        cluster.leaderTimeout(Duration.ofSeconds(5));
+        IntStream.range(0, nodeCount).forEach(cluster::start);
+        final int leaderId = cluster.awaitReady();
+        final List<LossyNode> nodes = new ArrayList<>();
+        for (int i = 0; i < nodeCount; i++)
+        {
+            nodes.add(new LossyNode(cluster.node((leaderId + i) % nodeCount)));
+        }
+        return nodes;
     }
 
     /** Replaces the types of messages that are lost. */
@@ -162,6 +181,11 @@ final class LossyNode
     long votedTermId()
     {
         return context.nodeStateFile().candidateTerm().candidateTermId();
+    }
+
+    long commitPosition()
+    {
+        return context.commitPositionCounter().get();
     }
 
     /** Call it on the consensus thread. */

@@ -1,0 +1,132 @@
+package io.lockstep.aeronpatch;
+
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
+import io.aeron.cluster.codecs.CommitPositionDecoder;
+import io.aeron.cluster.service.Cluster;
+import io.lockstep.sbe.common.RejectCode;
+import io.lockstep.sbe.common.Side;
+import io.lockstep.testing.Await;
+import io.lockstep.testing.TestCluster;
+import io.lockstep.testing.TestPrincipals;
+import io.lockstep.testing.TestTrading;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Interrupts the takeover of a new leader among five nodes. A majority must still end the election. */
+@Tag("system")
+@Tag("slow")
+@Timeout(180)
+class ElectionLivenessTest
+{
+    private static final int NODES = 5;
+    private static final int MAJORITY = 3;
+
+    private TestCluster cluster;
+    private List<LossyNode> nodes = List.of();
+    private TestTrading trading;
+    private LossyNode leader;
+
+    @BeforeEach
+    void startCluster() throws Exception
+    {
+        cluster = TestCluster.prepare(NODES);
+        nodes = LossyNode.startAll(cluster, NODES);
+        leader = nodes.get(0);
+        trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
+        trading.setUp();
+    }
+
+    @AfterEach
+    void closeCluster()
+    {
+        nodes.forEach(LossyNode::resume);
+        cluster.close();
+    }
+
+    @Test
+    void shouldElectAgainIfTheWinnerDiesBeforeItAnnouncesItsCommitPosition() throws Exception
+    {
+        final CountDownLatch waitingFollowers = new CountDownLatch(MAJORITY);
+        for (final LossyNode node : nodes)
+        {
+            node.loses(CommitPositionDecoder.TEMPLATE_ID);
+            node.runOnce(() -> ElectionState.FOLLOWER_REPLAY == node.state(), waitingFollowers::countDown);
+        }
+        final long eventSeq = leader.node.status().eventSeq();
+        trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "not-applied");
+        Await.until("only the leader has applied the order", () -> leader.node.status().eventSeq() > eventSeq);
+        leader.resign();
+        waitingFollowers.await();
+
+        nodes.stream().filter((it) -> Cluster.Role.LEADER == it.node.role() || it.isElected()).findFirst()
+            .ifPresent((winner) -> cluster.kill(winner.id));
+        nodes.forEach(LossyNode::loses);
+
+        assertTakesCommands();
+    }
+
+    @Test
+    void shouldFollowALaterLeaderIfNobodyHasHeardOfItsOwnWin() throws Exception
+    {
+        final AtomicReference<LossyNode> firstWinner = new AtomicReference<>();
+        for (final LossyNode node : nodes)
+        {
+            node.pauseOnce(() -> node.isElected() && firstWinner.compareAndSet(null, node));
+        }
+        Await.until("the leader resigns", leader::resign);
+        Await.until("a node has won", () -> null != firstWinner.get());
+        final LossyNode winner = firstWinner.get();
+        final long wonTermId = winner.votedTermId();
+        Await.until("the others are in a later term",
+            () -> nodes.stream().allMatch((it) -> it == winner || it.node.isReady() && it.termId() > wonTermId));
+
+        winner.resume();
+
+        Await.until("the first winner has joined", winner.node::isReady);
+        assertTrue(winner.termId() > wonTermId);
+        assertTakesCommands();
+    }
+
+    @Test
+    void shouldCountAFollowerThatRestartsBeforeItsFirstAcknowledgementArrives() throws Exception
+    {
+        final List<LossyNode> majority = nodes.subList(1, 1 + MAJORITY);
+        cluster.stop(nodes.get(NODES - 1).id);
+        // With entries left to apply, a follower would record the next term only after its acknowledgement.
+        leader.pauseOnce(() -> majority.stream().allMatch((it) -> it.commitPosition() == leader.publishedPosition()));
+        Await.until("the leader is paused", leader::isPaused);
+        final long termId = leader.termId();
+        final CompletableFuture<LossyNode> follower = new CompletableFuture<>();
+        for (final LossyNode node : majority)
+        {
+            node.loses(AppendPositionDecoder.TEMPLATE_ID);
+            node.runOnce(() -> node.recordedTermId() > termId, () -> follower.complete(node));
+        }
+
+        cluster.stop(follower.get().id);
+        cluster.start(follower.get().id);
+        nodes.forEach(LossyNode::loses);
+
+        Await.until("the majority is ready", () -> majority.stream().allMatch((it) -> cluster.node(it.id).isReady()));
+        leader.resume();
+        assertTakesCommands();
+    }
+
+    private void assertTakesCommands()
+    {
+        cluster.awaitReady();
+        assertEquals(RejectCode.NONE, trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "after-election"));
+    }
+}
