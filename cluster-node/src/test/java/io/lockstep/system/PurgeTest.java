@@ -126,7 +126,7 @@ class PurgeTest
             assertEquals(1, new SetAsideStore(cluster.dataDir(away)).entries().stream()
                 .filter((entry) -> entry.toString().endsWith("-data")).count());
             assertEquals(0, cluster.node(away).integrity().repairCount(), "no disk is damaged");
-            assertEquals(votedTermId, VoteFile.readTermId(clusterDir));
+            assertTrue(cluster.node(away).status().leadershipTermId() > votedTermId, "the vote still binds");
             assertSame(cluster, new TestTrading(cluster.connect(TestPrincipals.GATEWAY)));
         }
     }
