@@ -1,11 +1,15 @@
 package io.lockstep.aeronpatch;
 
+import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +28,11 @@ public final class AbandonedTakeoverGuard
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
     private final CommitPositionDecoder commit = new CommitPositionDecoder();
+    private final CanvassPositionDecoder canvass = new CanvassPositionDecoder();
     private final ElectionInternals election;
     private final long leaderTimeoutNs;
     private long leaderHeardNs;
+    private volatile boolean isAwaitingCommit;
 
     private AbandonedTakeoverGuard(final ConsensusModule consensusModule)
     {
@@ -35,50 +41,63 @@ public final class AbandonedTakeoverGuard
     }
 
     /** Call it before the service container is launched, because the first election starts then. */
-    public static void install(final ConsensusModule consensusModule, final ConsensusThreadExecutor executor)
+    public static AbandonedTakeoverGuard install(
+        final ConsensusModule consensusModule, final ConsensusThreadExecutor executor)
     {
         final AbandonedTakeoverGuard guard = new AbandonedTakeoverGuard(consensusModule);
-        guard.election.intercept((next) -> (buffer, offset, length, frame) ->
-        {
-            next.onFragment(buffer, offset, length, frame);
-            guard.afterMessage(buffer, offset);
-        });
+        guard.election.intercept(
+            (next) -> (buffer, offset, length, frame) -> guard.onMessage(next, buffer, offset, length, frame));
         executor.runDuringElections(consensusModule.context().electionStateCounter(), guard::onCycle);
+        return guard;
     }
 
-    private void afterMessage(final DirectBuffer buffer, final int offset)
+    /** Whether the node follows a live leader that awaits its quorum. Any thread may call it. */
+    public boolean isAwaitingCommit()
+    {
+        return isAwaitingCommit;
+    }
+
+    private void onMessage(
+        final FragmentHandler next, final DirectBuffer buffer, final int offset, final int length, final Header frame)
     {
         final int templateId = header.wrap(buffer, offset).templateId();
-        if (NewLeadershipTermDecoder.TEMPLATE_ID == templateId)
+        final long termId = switch (templateId)
         {
-            onHeartbeat(newTerm.wrapAndApplyHeader(buffer, offset, header).leadershipTermId());
-        }
-        else if (CommitPositionDecoder.TEMPLATE_ID == templateId)
-        {
-            onHeartbeat(commit.wrapAndApplyHeader(buffer, offset, header).leadershipTermId());
-        }
-    }
-
-    private void onHeartbeat(final long termId)
-    {
+            case NewLeadershipTermDecoder.TEMPLATE_ID ->
+                newTerm.wrapAndApplyHeader(buffer, offset, header).leadershipTermId();
+            case CommitPositionDecoder.TEMPLATE_ID ->
+                commit.wrapAndApplyHeader(buffer, offset, header).leadershipTermId();
+            case CanvassPositionDecoder.TEMPLATE_ID ->
+                canvass.wrapAndApplyHeader(buffer, offset, header).leadershipTermId();
+            default -> Aeron.NULL_VALUE;
+        };
         final ElectionState state = election.state();
-        if (ElectionState.FOLLOWER_REPLAY == state && termId == election.leaderTermId())
-        {
-            leaderHeardNs = System.nanoTime();
-        }
-        else if (ElectionState.LEADER_LOG_REPLICATION == state && termId > election.leaderTermId())
+        if (ElectionState.LEADER_LOG_REPLICATION == state && termId > election.leaderTermId())
         {
             // Aeron restarts the election on this event, and closes the log publication.
             throw new ClusterEvent("stepping down, because term " + termId + " has a leader");
+        }
+        // Aeron takes any commit position from the same member, which may have truncated its log between its terms.
+        if (CommitPositionDecoder.TEMPLATE_ID == templateId && JoinTimeoutExtender.isJoining(state) &&
+            termId > election.leaderTermId())
+        {
+            return;
+        }
+
+        next.onFragment(buffer, offset, length, frame);
+
+        if (CanvassPositionDecoder.TEMPLATE_ID != templateId && ElectionState.FOLLOWER_REPLAY == election.state() &&
+            termId == election.leaderTermId())
+        {
+            leaderHeardNs = System.nanoTime();
         }
     }
 
     private void onCycle()
     {
         // A follower opens no replay until it knows a commit position.
-        final boolean awaitsCommit =
-            ElectionState.FOLLOWER_REPLAY == election.state() && 0 == election.notifiedCommitPosition();
-        if (awaitsCommit && System.nanoTime() - leaderHeardNs > leaderTimeoutNs)
+        isAwaitingCommit = ElectionState.FOLLOWER_REPLAY == election.state() && 0 == election.notifiedCommitPosition();
+        if (isAwaitingCommit && System.nanoTime() - leaderHeardNs > leaderTimeoutNs)
         {
             LOG.warn("the leader of term {} has fallen silent during its takeover", election.leaderTermId());
             election.canvassAgain("the leader is silent");

@@ -174,6 +174,8 @@ public final class AcceptedTermTracker
     {
         // A replay sets the log's term to that of the replayed entries, and may end before the last term.
         election.logTermId(Math.max(election.logTermId(), recordedTermId()));
+        // A restart forgets the followed term. The canvass must report it, so that a superseded winner steps down.
+        election.leaderTermId(Math.max(election.leaderTermId(), accepted.pendingTermId()));
         // The node must stand if it would reject the others.
         final ClusterMember self = ClusterMember.findMember(election.members(), context.clusterMemberId());
         self.leadershipTermId(Math.max(self.leadershipTermId(), termId()));

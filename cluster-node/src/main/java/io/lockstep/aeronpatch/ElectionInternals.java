@@ -34,6 +34,7 @@ final class ElectionInternals
     private final Field notifiedCommitPosition;
     private final Method recordTerm;
     private final Method changeState;
+    private final Method announceTerm;
     private final Method requestVote;
     private final Method canvassPosition;
 
@@ -54,6 +55,8 @@ final class ElectionInternals
             recordTerm = method(
                 election.getType(), "ensureRecordingLogCoherent", long.class, long.class, long.class, long.class);
             changeState = method(election.getType(), "state", ElectionState.class, long.class, String.class);
+            announceTerm = method(election.getType(), "publishNewLeadershipTerm",
+                ClusterMember.class, long.class, long.class, long.class);
             final Class<?>[] parameters = {ExclusivePublication.class, long.class, long.class, long.class, int.class};
             requestVote = method(publisher.getClass(), "requestVote", parameters);
             canvassPosition = method(publisher.getClass(), "canvassPosition", parameters);
@@ -88,6 +91,11 @@ final class ElectionInternals
     long leaderTermId()
     {
         return get(leaderTermId);
+    }
+
+    void leaderTermId(final long termId)
+    {
+        set(leaderTermId, termId);
     }
 
     long candidateTermId()
@@ -135,6 +143,12 @@ final class ElectionInternals
     {
         call(() -> changeState.invoke(
             election.get(agent), ElectionState.CANVASS, context.clusterClock().timeNanos(), reason));
+    }
+
+    /** Tells a member whose log ends in this term who leads. The message carries no commit position. */
+    void announceTerm(final ClusterMember to, final long logTerm)
+    {
+        call(() -> announceTerm.invoke(election.get(agent), to, logTerm, 0L, context.clusterClock().time()));
     }
 
     /** Returns false if the request was not sent. */

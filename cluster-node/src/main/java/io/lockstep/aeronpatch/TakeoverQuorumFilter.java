@@ -102,10 +102,9 @@ final class TakeoverQuorumFilter
                 next.onFragment(buffer, offset, length, frame);
             }
         }
-        else if (CanvassPositionDecoder.TEMPLATE_ID == templateId &&
-            ledTermId != canvass.wrapAndApplyHeader(buffer, offset, header).logLeadershipTermId())
+        else if (CanvassPositionDecoder.TEMPLATE_ID == templateId)
         {
-            // A member that has recorded the term has accepted it, so its canvass is not capped.
+            answerIfRecorded(canvass.wrapAndApplyHeader(buffer, offset, header));
             final long ackedPosition = Math.max(0, ackedPositionByMember.get(canvass.followerMemberId()));
             copy.putBytes(0, buffer, offset, length);
             cappedCanvass.wrap(copy, MessageHeaderDecoder.ENCODED_LENGTH)
@@ -115,6 +114,19 @@ final class TakeoverQuorumFilter
         else
         {
             next.onFragment(buffer, offset, length, frame);
+        }
+    }
+
+    /**
+     * Aeron ignores a member that has recorded the term, and so would never get its acknowledgement. The record itself
+     * is none, because a member also records the terms that it skips.
+     */
+    private void answerIfRecorded(final CanvassPositionDecoder request)
+    {
+        final ClusterMember member = ClusterMember.findMember(election.members(), request.followerMemberId());
+        if (null != member && ledTermId == request.logLeadershipTermId())
+        {
+            election.announceTerm(member, ledTermId);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.aeronpatch.AbandonedTakeoverGuard;
 import io.lockstep.aeronpatch.ConsensusInternals;
 import io.lockstep.aeronpatch.FormerLeaderGuard;
 import io.lockstep.aeronpatch.IngressValve;
@@ -103,6 +104,7 @@ public final class ExchangeNode implements AutoCloseable
     private EventArchiver eventArchiver;
     private FailureDetector failureDetector;
     private HostLossDetector hostLossDetector;
+    private AbandonedTakeoverGuard takeoverGuard;
     private JoinStallDetector joinStallDetector;
     private SessionHostPrefetcher sessionHosts;
     private PurgedLogDetector purgedLogDetector;
@@ -175,6 +177,7 @@ public final class ExchangeNode implements AutoCloseable
             recover(contexts);
             new VoteKeeper(configuration.dataDir()).restore();
             consensusModule = contexts.launchConsensusModule(status::featureLevel, clock);
+            takeoverGuard = AbandonedTakeoverGuard.install(consensusModule, contexts.consensusTasks());
             launchService(contexts, service.create(status, eventDisk, principals::admits));
             backgroundSnapshot = newBackgroundSnapshot(contexts);
             snapshotSchedule = newSnapshotSchedule(snapshots);
@@ -491,7 +494,8 @@ public final class ExchangeNode implements AutoCloseable
                 NodeLog.LOG.error("agent thread {} terminated; shutting down the node", ended);
                 failed.countDown();
             }
-            else if (status.isStarted() && joinStallDetector.onSample(counters.electionState(), WATCH_INTERVAL_MS))
+            else if (status.isStarted() && !takeoverGuard.isAwaitingCommit() &&
+                joinStallDetector.onSample(counters.electionState(), WATCH_INTERVAL_MS))
             {
                 NodeLog.LOG.error("joining the leader made no progress for {} s, in state {}; shutting down the node",
                     joinStallDetector.timeoutMs() / 1_000, counters.electionState(), watch.stacks());

@@ -14,7 +14,6 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.lockstep.aeronpatch.AbandonedTakeoverGuard;
 import io.lockstep.aeronpatch.AcceptedTerm;
 import io.lockstep.aeronpatch.ArchiveRequestGuard;
 import io.lockstep.aeronpatch.CanvassPositionLimiter;
@@ -335,7 +334,6 @@ final class NodeContexts implements StorageContext
         DriverTimeoutExtender.extend(consensusModule.context().aeron());
         TakeoverHeartbeatSender.install(consensusModule, wakeups.awaitingDriver());
         StaleLeaderGuard.install(consensusModule);
-        AbandonedTakeoverGuard.install(consensusModule, consensusTasks);
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;

@@ -3,19 +3,28 @@ package io.lockstep.aeronpatch;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -34,6 +43,7 @@ final class LossyNode
     final ExchangeNode node;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
+    private final Queue<DirectBuffer> injected = new ConcurrentLinkedQueue<>();
     private final ConsensusModule module;
     private final ConsensusModule.Context context;
     private final ElectionInternals election;
@@ -60,6 +70,10 @@ final class LossyNode
             {
                 next.onFragment(buffer, offset, length, frame);
             }
+            for (DirectBuffer message = injected.poll(); null != message; message = injected.poll())
+            {
+                next.onFragment(message, 0, message.capacity(), frame);
+            }
         }));
     }
 
@@ -83,6 +97,33 @@ final class LossyNode
         lostTemplateIds = Set.of(templateIds);
     }
 
+    /** The node receives the canvass after its next message. */
+    void receivesCanvass(final LossyNode from, final long logTermId, final long position, final long termId)
+    {
+        final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+        new CanvassPositionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .logLeadershipTermId(logTermId).logPosition(position).leadershipTermId(termId).followerMemberId(from.id)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
+        injected.add(buffer);
+    }
+
+    /** The node receives the commit position after its next message. */
+    void receivesCommit(final LossyNode from, final long position, final long termId)
+    {
+        final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+        new CommitPositionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .leadershipTermId(termId).logPosition(position).leaderMemberId(from.id);
+        injected.add(buffer);
+    }
+
+    /** Returns the state after the duty cycle that has read the last of those messages. */
+    ElectionState stateAfterReceipt() throws Exception
+    {
+        final CompletableFuture<ElectionState> state = new CompletableFuture<>();
+        runOnce(injected::isEmpty, () -> state.complete(state()));
+        return state.get();
+    }
+
     /** The node does not hear that the other one leads. */
     void ignoresLeader(final LossyNode leader)
     {
@@ -99,7 +140,12 @@ final class LossyNode
     /** The node still votes and follows. */
     void stopStanding() throws Exception
     {
-        CandidacyGuard.install(module, executor(node), () -> false);
+        standsWhile(() -> false);
+    }
+
+    void standsWhile(final BooleanSupplier condition) throws ReflectiveOperationException
+    {
+        CandidacyGuard.install(module, executor(node), condition);
     }
 
     /** The consensus thread stops before it reads the votes, as on a host that is starved of CPU. */
@@ -204,6 +250,12 @@ final class LossyNode
     long recordedPosition()
     {
         return log.recordedPosition().get();
+    }
+
+    /** Valid during an election. */
+    long notifiedCommitPosition()
+    {
+        return election.notifiedCommitPosition();
     }
 
     /** Valid during an election. */

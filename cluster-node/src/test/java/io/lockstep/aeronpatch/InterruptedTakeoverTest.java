@@ -3,6 +3,7 @@ package io.lockstep.aeronpatch;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
@@ -22,13 +23,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Interrupts the takeover of a new leader among five nodes. A majority must still end the election. */
+/** Interrupts the takeover of a new leader among five nodes. */
 @Tag("system")
 @Tag("slow")
 @Timeout(180)
-class ElectionLivenessTest
+class InterruptedTakeoverTest
 {
     private static final int NODES = 5;
     private static final int MAJORITY = 3;
@@ -64,9 +66,7 @@ class ElectionLivenessTest
             node.loses(CommitPositionDecoder.TEMPLATE_ID);
             node.runOnce(() -> ElectionState.FOLLOWER_REPLAY == node.state(), waitingFollowers::countDown);
         }
-        final long eventSeq = leader.node.status().eventSeq();
-        trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "not-applied");
-        Await.until("only the leader has applied the order", () -> leader.node.status().eventSeq() > eventSeq);
+        sendAnOrderThatTheLeaderApplies();
         leader.resign();
         waitingFollowers.await();
 
@@ -122,6 +122,69 @@ class ElectionLivenessTest
         Await.until("the majority is ready", () -> majority.stream().allMatch((it) -> cluster.node(it.id).isReady()));
         leader.resume();
         assertTakesCommands();
+    }
+
+    /** A node that catches up with a later leader records the skipped terms too, and canvasses with them. */
+    @Test
+    void shouldNotCountTheCanvassOfANodeThatHasSkippedItsTerm() throws Exception
+    {
+        final LossyNode winner = electWithoutFollowers();
+        final long termId = winner.votedTermId();
+        final long position = winner.appendedPosition();
+
+        others(winner).forEach((node) -> winner.receivesCanvass(node, termId, position, termId));
+        assertEquals(ElectionState.LEADER_LOG_REPLICATION, winner.stateAfterReceipt());
+
+        winner.receivesCanvass(others(winner).get(0), termId - 1, position, termId + 1);
+        assertNotEquals(ElectionState.LEADER_LOG_REPLICATION, winner.stateAfterReceipt(), "a later term has a leader");
+    }
+
+    /** The leader may have truncated the follower's last entries between its two terms. */
+    @Test
+    void shouldIgnoreACommitPositionThatItsLeaderAnnouncesForALaterTerm() throws Exception
+    {
+        final LossyNode follower = nodes.get(1);
+        follower.stopStanding();
+        follower.loses(CommitPositionDecoder.TEMPLATE_ID);
+        final long position = sendAnOrderThatTheLeaderApplies();
+        Await.until("the follower has the order", () -> follower.recordedPosition() >= position);
+        final LossyNode winner = electWithoutFollowers();
+        follower.loses(CommitPositionDecoder.TEMPLATE_ID);
+        Await.until("the follower waits", () -> ElectionState.FOLLOWER_REPLAY == follower.state());
+        final long termId = winner.votedTermId();
+
+        follower.receivesCommit(winner, winner.appendedPosition(), termId + 2);
+
+        assertEquals(ElectionState.FOLLOWER_REPLAY, follower.stateAfterReceipt());
+        assertEquals(0, follower.notifiedCommitPosition());
+    }
+
+    /** Returns the end of the leader's log. */
+    private long sendAnOrderThatTheLeaderApplies()
+    {
+        final long eventSeq = leader.node.status().eventSeq();
+        trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "not-applied");
+        Await.until("the leader has applied the order", () -> leader.node.status().eventSeq() > eventSeq);
+        return leader.publishedPosition();
+    }
+
+    /** Returns a winner of whom the others do not hear. They do not stand against it. */
+    private LossyNode electWithoutFollowers() throws Exception
+    {
+        final CompletableFuture<LossyNode> winner = new CompletableFuture<>();
+        for (final LossyNode node : nodes)
+        {
+            node.loses(NewLeadershipTermDecoder.TEMPLATE_ID, CommitPositionDecoder.TEMPLATE_ID);
+            node.standsWhile(() -> !winner.isDone());
+            node.runOnce(node::isElected, () -> winner.complete(node));
+        }
+        Await.until("the leader resigns", leader::resign);
+        return winner.get();
+    }
+
+    private List<LossyNode> others(final LossyNode node)
+    {
+        return nodes.stream().filter((it) -> it != node).toList();
     }
 
     private void assertTakesCommands()
