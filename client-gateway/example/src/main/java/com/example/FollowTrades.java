@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Prints every trade since the exchange began, then follows new ones until it is stopped. After a restart it resumes
- * from its checkpoint.
+ * from its checkpoint, and so repeats the trades that it printed after the last save.
  */
 public final class FollowTrades
 {

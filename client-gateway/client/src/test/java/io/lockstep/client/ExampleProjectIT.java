@@ -1,6 +1,7 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.common.Side;
+import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
@@ -14,10 +15,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -80,6 +83,12 @@ class ExampleProjectIT
             cluster.archiveEndpoints(), keyFile(TestPrincipals.BRIDGE), folder.resolve("checkpoint").toString());
     }
 
+    private long savedEventSeq()
+    {
+        final Path file = folder.resolve("checkpoint");
+        return Files.exists(file) ? Long.parseLong(assertDoesNotThrow(() -> Files.readString(file)).split(" ")[0]) : 0;
+    }
+
     @Test
     @Order(1)
     void shouldPlaceAnOrderAndFollowTheTradesFromWhereItWas() throws Exception
@@ -90,6 +99,9 @@ class ExampleProjectIT
         try (Program program = followTrades(userName))
         {
             program.awaitOutput("trade 1 in instrument 1, 10000 at 5000000");
+            // The program prints a trade before it saves the checkpoint.
+            final long eventSeq = cluster.node(0).status().eventSeq();
+            Await.until("the checkpoint is saved", () -> savedEventSeq() >= eventSeq);
             program.stop();
         }
         placeOrder("sell-2");
