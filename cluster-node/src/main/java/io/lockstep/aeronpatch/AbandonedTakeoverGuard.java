@@ -77,17 +77,18 @@ public final class AbandonedTakeoverGuard
             // Aeron restarts the election on this event, and closes the log publication.
             throw new ClusterEvent("stepping down, because term " + termId + " has a leader");
         }
-        // Aeron takes any commit position from the same member, which may have truncated its log between its terms.
-        if (CommitPositionDecoder.TEMPLATE_ID == templateId && JoinTimeoutExtender.isJoining(state) &&
-            termId > election.leaderTermId())
+        // Aeron matches a heartbeat by its sender only. One of a later term would keep the follower in the earlier
+        // term, and its commit position may stand for other entries.
+        final boolean isHeartbeat =
+            NewLeadershipTermDecoder.TEMPLATE_ID == templateId || CommitPositionDecoder.TEMPLATE_ID == templateId;
+        if (isHeartbeat && JoinTimeoutExtender.isJoining(state) && termId > election.leaderTermId())
         {
             return;
         }
 
         next.onFragment(buffer, offset, length, frame);
 
-        if (CanvassPositionDecoder.TEMPLATE_ID != templateId && ElectionState.FOLLOWER_REPLAY == election.state() &&
-            termId == election.leaderTermId())
+        if (isHeartbeat && ElectionState.FOLLOWER_REPLAY == election.state() && termId == election.leaderTermId())
         {
             leaderHeardNs = System.nanoTime();
         }

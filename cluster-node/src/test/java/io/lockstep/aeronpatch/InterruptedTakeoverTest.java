@@ -18,11 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -144,6 +146,69 @@ class InterruptedTakeoverTest
     void shouldIgnoreACommitPositionThatItsLeaderAnnouncesForALaterTerm() throws Exception
     {
         final LossyNode follower = nodes.get(1);
+        final LossyNode winner = electWithOneWaitingFollower(follower);
+        final long termId = winner.votedTermId();
+
+        follower.receivesCommit(winner, winner.appendedPosition(), termId + 2);
+
+        assertEquals(ElectionState.FOLLOWER_REPLAY, follower.stateAfterReceipt());
+        assertEquals(0, follower.notifiedCommitPosition());
+    }
+
+    /** The winner would otherwise never get this follower's acknowledgement. */
+    @Test
+    void shouldLeaveATermOnceItsWinnerHasWonALaterOne() throws Exception
+    {
+        final LossyNode follower = nodes.get(1);
+        follower.stopStanding();
+        follower.loses(NewLeadershipTermDecoder.TEMPLATE_ID, CommitPositionDecoder.TEMPLATE_ID);
+        AbandonedLeaderTest.abandonLeader(follower.node);
+        Await.until("the follower has left", () -> ElectionState.CANVASS == follower.state());
+        sendAnOrderThatTheLeaderApplies();
+        final LossyNode winner = electWithoutFollowers();
+        follower.loses(CommitPositionDecoder.TEMPLATE_ID);
+        Await.until("the follower copies", () -> ElectionState.FOLLOWER_LOG_REPLICATION == follower.state());
+        final long laterTermId = winner.votedTermId() + 1;
+
+        follower.hearsLeadersAnnounce(laterTermId);
+
+        Await.until("the follower has joined the later term", () -> laterTermId == follower.votedTermId());
+    }
+
+    /** The follower has accepted the term, but has not recorded it yet. */
+    @Test
+    void shouldCanvassWithTheFollowedTermAfterARestart() throws Exception
+    {
+        final LossyNode follower = nodes.get(1);
+        final LossyNode winner = electWithOneWaitingFollower(follower);
+        final long termId = winner.votedTermId();
+        final LossyNode observer = others(winner).stream().filter((it) -> it != follower).findFirst().orElseThrow();
+        cluster.stop(follower.id);
+        cluster.kill(winner.id);
+
+        final Set<Long> canvassedTermIds = observer.termsCanvassedBy(follower);
+        cluster.start(follower.id);
+
+        Await.until("the follower reports the term", () -> canvassedTermIds.contains(termId));
+    }
+
+    /** A node shuts down if its join stalls, but a restart would not give its leader a quorum. */
+    @Test
+    void shouldExcuseAFollowerOnlyWhileItsLeaderLacksAQuorum() throws Exception
+    {
+        final LossyNode follower = nodes.get(1);
+        electWithOneWaitingFollower(follower);
+        Await.until("the follower is excused", follower::isAwaitingCommit);
+
+        nodes.forEach(LossyNode::loses);
+
+        assertTakesCommands();
+        assertFalse(follower.isAwaitingCommit());
+    }
+
+    /** Returns the winner. The follower has an entry to apply, and waits for the commit position. */
+    private LossyNode electWithOneWaitingFollower(final LossyNode follower) throws Exception
+    {
         follower.stopStanding();
         follower.loses(CommitPositionDecoder.TEMPLATE_ID);
         final long position = sendAnOrderThatTheLeaderApplies();
@@ -151,12 +216,7 @@ class InterruptedTakeoverTest
         final LossyNode winner = electWithoutFollowers();
         follower.loses(CommitPositionDecoder.TEMPLATE_ID);
         Await.until("the follower waits", () -> ElectionState.FOLLOWER_REPLAY == follower.state());
-        final long termId = winner.votedTermId();
-
-        follower.receivesCommit(winner, winner.appendedPosition(), termId + 2);
-
-        assertEquals(ElectionState.FOLLOWER_REPLAY, follower.stateAfterReceipt());
-        assertEquals(0, follower.notifiedCommitPosition());
+        return winner;
     }
 
     /** Returns the end of the leader's log. */

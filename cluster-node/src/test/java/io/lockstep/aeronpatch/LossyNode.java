@@ -3,11 +3,14 @@ package io.lockstep.aeronpatch;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.AppendPositionEncoder;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.service.Cluster;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.testing.Await;
@@ -24,9 +27,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import static io.lockstep.aeronpatch.InterruptedRebuildTest.executor;
@@ -107,6 +112,15 @@ final class LossyNode
         injected.add(buffer);
     }
 
+    /** The node receives the acknowledgement after its next message. */
+    void receivesAck(final LossyNode from, final long position, final long termId, final int flags)
+    {
+        final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+        new AppendPositionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .leadershipTermId(termId).logPosition(position).followerMemberId(from.id).flags((short)flags);
+        injected.add(buffer);
+    }
+
     /** The node receives the commit position after its next message. */
     void receivesCommit(final LossyNode from, final long position, final long termId)
     {
@@ -116,12 +130,54 @@ final class LossyNode
         injected.add(buffer);
     }
 
-    /** Returns the state after the duty cycle that has read the last of those messages. */
     ElectionState stateAfterReceipt() throws Exception
     {
-        final CompletableFuture<ElectionState> state = new CompletableFuture<>();
-        runOnce(injected::isEmpty, () -> state.complete(state()));
-        return state.get();
+        return afterReceipt(this::state);
+    }
+
+    long commitPositionAfterReceipt() throws Exception
+    {
+        return afterReceipt(this::commitPosition);
+    }
+
+    /** Reads a value after the duty cycle that has read the last of those messages. */
+    private <T> T afterReceipt(final Supplier<T> reader) throws Exception
+    {
+        final CompletableFuture<T> value = new CompletableFuture<>();
+        runOnce(injected::isEmpty, () -> value.complete(reader.get()));
+        return value.get();
+    }
+
+    /** From now on, each leader seems to announce this term. */
+    void hearsLeadersAnnounce(final long termId) throws Exception
+    {
+        final MutableDirectBuffer copy = new ExpandableArrayBuffer();
+        executor(node).run(() -> election.intercept((next) -> (buffer, offset, length, frame) ->
+        {
+            copy.putBytes(0, buffer, offset, length);
+            if (NewLeadershipTermDecoder.TEMPLATE_ID == header.wrap(buffer, offset).templateId())
+            {
+                new NewLeadershipTermEncoder().wrap(copy, MessageHeaderDecoder.ENCODED_LENGTH).leadershipTermId(termId);
+            }
+            next.onFragment(copy, 0, length, frame);
+        }));
+    }
+
+    /** Returns a set that collects the terms which that node reports from now on. */
+    Set<Long> termsCanvassedBy(final LossyNode from) throws Exception
+    {
+        final Set<Long> termIds = ConcurrentHashMap.newKeySet();
+        final CanvassPositionDecoder canvass = new CanvassPositionDecoder();
+        executor(node).run(() -> election.intercept((next) -> (buffer, offset, length, frame) ->
+        {
+            if (CanvassPositionDecoder.TEMPLATE_ID == header.wrap(buffer, offset).templateId() &&
+                from.id == canvass.wrapAndApplyHeader(buffer, offset, header).followerMemberId())
+            {
+                termIds.add(canvass.leadershipTermId());
+            }
+            next.onFragment(buffer, offset, length, frame);
+        }));
+        return termIds;
     }
 
     /** The node does not hear that the other one leads. */
@@ -217,6 +273,16 @@ final class LossyNode
     boolean isElected()
     {
         return Cluster.Role.LEADER.code() == context.clusterNodeRoleCounter().get() && ElectionState.CLOSED != state();
+    }
+
+    boolean isLeading()
+    {
+        return Cluster.Role.LEADER.code() == context.clusterNodeRoleCounter().get() && ElectionState.CLOSED == state();
+    }
+
+    boolean isAwaitingCommit()
+    {
+        return assertDoesNotThrow(() -> ((AbandonedTakeoverGuard)read(node, "takeoverGuard")).isAwaitingCommit());
     }
 
     long termId()
