@@ -32,6 +32,7 @@ import io.lockstep.aeronpatch.RejectedRecordingGuard;
 import io.lockstep.aeronpatch.ReplyHostResolver;
 import io.lockstep.aeronpatch.SessionHostPrefetcher;
 import io.lockstep.aeronpatch.SetupFrameResender;
+import io.lockstep.aeronpatch.StaleAckFilter;
 import io.lockstep.aeronpatch.StaleLeaderGuard;
 import io.lockstep.aeronpatch.TakeoverHeartbeatSender;
 import io.lockstep.aeronpatch.TermEndCache;
@@ -334,6 +335,7 @@ final class NodeContexts implements StorageContext
         DriverTimeoutExtender.extend(consensusModule.context().aeron());
         TakeoverHeartbeatSender.install(consensusModule, wakeups.awaitingDriver());
         StaleLeaderGuard.install(consensusModule);
+        StaleAckFilter.install(consensusModule, consensusTasks);
         clock.attach(consensusModule, consensusTasks);
         wakeups.onLaunched(consensusModule);
         return consensusModule;

@@ -1,6 +1,7 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
@@ -39,6 +40,9 @@ class ElectionSafetyTest
 {
     private static final int NODES = 3;
     private static final int FORK_LENGTH = 32 * 1024;
+    private static final long STALE_POSITION = 1L << 30;
+    private static final int CATCH_UP_FLAG = 1;
+    private static final int ACK = AppendPositionDecoder.TEMPLATE_ID;
     private static final int CANVASS = CanvassPositionDecoder.TEMPLATE_ID;
     private static final int REQUEST_VOTE = RequestVoteDecoder.TEMPLATE_ID;
     private static final int VOTE = VoteDecoder.TEMPLATE_ID;
@@ -278,6 +282,43 @@ class ElectionSafetyTest
         nodes.forEach(LossyNode::loses);
         cluster.awaitReady();
         assertEquals(RejectCode.NONE, trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "after-election"));
+    }
+
+    /** The voter has reported a longer log than the winner's, and has crashed before the ballot. */
+    @Test
+    void shouldNotCommitEntriesOfItsTermWithPositionsFromAnEarlierTerm() throws Exception
+    {
+        start(NODES);
+        final long earlierTermId = leader.termId();
+        cluster.stop(voter.id);
+        final CompletableFuture<LossyNode> elected = new CompletableFuture<>();
+        final AtomicLong termBase = new AtomicLong();
+        for (final LossyNode node : List.of(leader, candidate))
+        {
+            node.runOnce(() -> ElectionState.CANDIDATE_BALLOT == node.state(),
+                () -> node.receivesCanvass(voter, earlierTermId, STALE_POSITION, earlierTermId));
+            node.runOnce(() -> node.termId() > earlierTermId && node.isLeading(), () ->
+            {
+                node.loses(ACK);
+                termBase.set(node.commitPosition());
+                elected.complete(node);
+            });
+            node.keepQuorum();
+        }
+        Await.until("the leader resigns", leader::resign);
+        final LossyNode winner = elected.get();
+        Await.until("only the winner knows of its first entry", () -> winner.recordedPosition() > termBase.get());
+        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after a canvass during the ballot");
+
+        winner.receivesCanvass(voter, earlierTermId, STALE_POSITION, earlierTermId);
+        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after a late canvass");
+        winner.receivesAck(voter, STALE_POSITION, earlierTermId, 0);
+        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after a late acknowledgement");
+        winner.receivesAck(voter, STALE_POSITION, earlierTermId, CATCH_UP_FLAG);
+        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after one from a catch-up");
+
+        winner.loses();
+        Await.until("the follower's acknowledgement commits", () -> winner.commitPosition() > termBase.get());
     }
 
     /** Returns the next term, once it has committed an entry. The voter takes no part in it. */
