@@ -15,7 +15,7 @@ import static io.aeron.Aeron.NULL_VALUE;
 
 /**
  * Makes a leader commit the entries of its term only with acknowledgements of that term. Aeron Cluster 1.51 counts any
- * position that a member has reported within the leader timeout. A position from an earlier term may lie beyond the
+ * position that a member has reported within the leader timeout. A position from another term may lie beyond the
  * start of the new one, and then stands for other entries.
  * <p>
  * Confined to the consensus module's thread.
@@ -85,8 +85,8 @@ public final class StaleAckFilter
             catchUp.wrapAndApplyHeader(buffer, offset, header);
             catchUpTermIdByMember.put(catchUp.followerMemberId(), catchUp.leadershipTermId());
         }
-        else if (CanvassPositionDecoder.TEMPLATE_ID == templateId &&
-            canvass.wrapAndApplyHeader(buffer, offset, header).logLeadershipTermId() < ledTermId)
+        else if (CanvassPositionDecoder.TEMPLATE_ID == templateId && NULL_VALUE != ledTermId &&
+            ledTermId != canvass.wrapAndApplyHeader(buffer, offset, header).logLeadershipTermId())
         {
             capAtTermBase(ClusterMember.findMember(election.members(), canvass.followerMemberId()));
         }

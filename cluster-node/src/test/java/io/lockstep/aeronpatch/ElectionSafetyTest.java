@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
@@ -284,9 +285,11 @@ class ElectionSafetyTest
         assertEquals(RejectCode.NONE, trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "after-election"));
     }
 
-    /** The voter has reported a longer log than the winner's, and has crashed before the ballot. */
-    @Test
-    void shouldNotCommitEntriesOfItsTermWithPositionsFromAnEarlierTerm() throws Exception
+    /** The voter reports a longer log than the winner's, and crashes. */
+    @ParameterizedTest(name = "it canvasses in {0}")
+    @CsvSource({"CANDIDATE_BALLOT, 0", "LEADER_INIT, 10"})
+    void shouldNotCommitEntriesOfItsTermWithPositionsFromAnotherTerm(final ElectionState state, final int termsAhead)
+        throws Exception
     {
         start(NODES);
         final long earlierTermId = leader.termId();
@@ -295,8 +298,11 @@ class ElectionSafetyTest
         final AtomicLong termBase = new AtomicLong();
         for (final LossyNode node : List.of(leader, candidate))
         {
-            node.runOnce(() -> ElectionState.CANDIDATE_BALLOT == node.state(),
-                () -> node.receivesCanvass(voter, earlierTermId, STALE_POSITION, earlierTermId));
+            node.runOnce(() -> state == node.state(), () ->
+            {
+                node.receivesCanvass(voter, earlierTermId + termsAhead, STALE_POSITION, earlierTermId + termsAhead);
+                node.receiveNow();
+            });
             node.runOnce(() -> node.termId() > earlierTermId && node.isLeading(), () ->
             {
                 node.loses(ACK);
@@ -308,17 +314,18 @@ class ElectionSafetyTest
         Await.until("the leader resigns", leader::resign);
         final LossyNode winner = elected.get();
         Await.until("only the winner knows of its first entry", () -> winner.recordedPosition() > termBase.get());
-        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after a canvass during the ballot");
+        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after a canvass during the election");
 
         winner.receivesCanvass(voter, earlierTermId, STALE_POSITION, earlierTermId);
         assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after a late canvass");
         winner.receivesAck(voter, STALE_POSITION, earlierTermId, 0);
         assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after a late acknowledgement");
         winner.receivesAck(voter, STALE_POSITION, earlierTermId, CATCH_UP_FLAG);
-        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after one from a catch-up");
+        assertEquals(termBase.get(), winner.commitPositionAfterReceipt(), "after one from an earlier catch-up");
 
-        winner.loses();
-        Await.until("the follower's acknowledgement commits", () -> winner.commitPosition() > termBase.get());
+        winner.receivesCatchUpRequest(voter, termBase.get(), winner.termId(), cluster.freePort());
+        winner.receivesAck(voter, winner.recordedPosition(), earlierTermId, CATCH_UP_FLAG);
+        assertTrue(winner.commitPositionAfterReceipt() > termBase.get(), "a catch-up with this term counts");
     }
 
     /** Returns the next term, once it has committed an entry. The voter takes no part in it. */

@@ -6,6 +6,7 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.CatchupPositionEncoder;
 import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -57,6 +59,7 @@ final class LossyNode
     private volatile int ignoredLeaderId = NONE;
     private volatile boolean isPaused;
     private volatile boolean isResumed;
+    private Consumer<DirectBuffer> receiver;
 
     LossyNode(final ExchangeNode node) throws Exception
     {
@@ -75,11 +78,18 @@ final class LossyNode
             {
                 next.onFragment(buffer, offset, length, frame);
             }
-            for (DirectBuffer message = injected.poll(); null != message; message = injected.poll())
-            {
-                next.onFragment(message, 0, message.capacity(), frame);
-            }
+            receiver = (message) -> next.onFragment(message, 0, message.capacity(), frame);
+            receiveNow();
         }));
+    }
+
+    /** Delivers the messages that await the node's next one. Call it on the consensus thread. */
+    void receiveNow()
+    {
+        for (DirectBuffer message = injected.poll(); null != message; message = injected.poll())
+        {
+            receiver.accept(message);
+        }
     }
 
     /** Starts a prepared cluster. The leader is first in the result. */
@@ -121,6 +131,16 @@ final class LossyNode
         injected.add(buffer);
     }
 
+    /** The node receives the request after its next message, and replays its log to that port of the loopback. */
+    void receivesCatchUpRequest(final LossyNode from, final long position, final long termId, final int port)
+    {
+        final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+        new CatchupPositionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .leadershipTermId(termId).logPosition(position).followerMemberId(from.id)
+            .catchupEndpoint("127.0.0.1:" + port);
+        injected.add(buffer);
+    }
+
     /** The node receives the commit position after its next message. */
     void receivesCommit(final LossyNode from, final long position, final long termId)
     {
@@ -137,6 +157,8 @@ final class LossyNode
 
     long commitPositionAfterReceipt() throws Exception
     {
+        // The running duty cycle may have read the recorded position already, so a whole one must follow.
+        stateAfterReceipt();
         return afterReceipt(this::commitPosition);
     }
 
