@@ -29,53 +29,54 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
-    <!-- Lint keys a newer javac adds; filled in by the profile below, so that every JDK compiles with -Xlint:all. -->
-    <lint.exceptions></lint.exceptions>
+    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- For the jars on a firm's class path, because programs written against a release may run on Java 17. -->
+    <client.java.release>17</client.java.release>
 
     <!-- The field's own parts -->
     <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.4.1</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
-    <kafka.version>4.3.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <cql-driver.version>4.19.3</cql-driver.version>
     <!-- Cassandra's own version stands in deploy/cassandra/pom.xml, which must not inherit the pins below. -->
 
     <!-- Gateway, tools, logging -->
     <netty.version>4.2.22.Final</netty.version>
     <quickfixj.version>2.3.2</quickfixj.version>
-    <jackson.version>2.22.4</jackson.version>
-    <fastcsv.version>4.0.0</fastcsv.version>
+    <jackson.version>2.23.1</jackson.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
 
     <!-- Tests -->
     <junit.version>5.14.5</junit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <simulacron.version>0.12.0</simulacron.version>
     <jcip.version>1.0-1</jcip.version>
-    <zero-allocation-hashing.version>0.16</zero-allocation-hashing.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
-    <selenium.version>4.53.0</selenium.version>
-    <japicmp.version>0.27.0</japicmp.version>
-    <xz.version>1.12</xz.version>
+    <zero-allocation-hashing.version>2026.1</zero-allocation-hashing.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <selenium.version>4.55.0</selenium.version>
+    <japicmp.version>1.1.0</japicmp.version>
+    <xz.version>1.13</xz.version>
     <!-- Has Helm itself inside, in a native library of 28 MB. -->
     <helm-java.version>0.0.21</helm-java.version>
 
     <!-- What puts the package together -->
     <commons-compress.version>1.28.0</commons-compress.version>
-    <cyclonedx.version>11.0.1</cyclonedx.version>
+    <cyclonedx.version>13.5.0</cyclonedx.version>
 
     <!-- Plugins -->
-    <surefire.version>3.5.6</surefire.version>
-    <pitest.version>1.22.1</pitest.version>
+    <surefire.version>3.7.0</surefire.version>
+    <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <checkstyle.version>10.26.1</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
 
     <!-- One line to open what Agrona, the archive's checksums and Chronicle Queue reach into. -->
     <jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED</jvm.opens>
@@ -131,7 +132,7 @@
       <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix44</artifactId><version>${quickfixj.version}</version><scope>test</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
@@ -165,13 +166,13 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version></plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <configuration>
             <archive>
               <manifestEntries>
@@ -182,7 +183,7 @@
         </plugin>
         <plugin>
           <!-- A module that names this plugin writes target/classpath.txt, from which the launcher starts its process. -->
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version>
           <executions>
             <execution>
               <id>classpath</id>
@@ -196,15 +197,15 @@
           </executions>
         </plugin>
         <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version></plugin>
-        <plugin><groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin><groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.9.1</version></plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing${lint.exceptions}</arg>
+              <arg>-Xlint:all,-processing,-this-escape</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
@@ -258,7 +259,7 @@
             <violationSeverity>warning</violationSeverity>
           </configuration>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -270,8 +271,8 @@
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <requireMavenVersion><version>[3.8.1,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -349,13 +350,6 @@
       <!-- The engine that ours is compared with: only bench and CI need it. -->
       <id>exchange-core</id>
       <modules><module>benchmarks/engines/exchange-core</module></modules>
-    </profile>
-    <profile>
-      <id>newer-javac</id>
-      <activation><jdk>[21,)</jdk></activation>
-      <properties>
-        <lint.exceptions>,-this-escape</lint.exceptions>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -1,6 +1,6 @@
 # Finds the Java that the scripts run on. Sourced by lockstep and run.
 
-# Prints the feature version of a java executable, such as 17: from its release file, or else by running it.
+# Prints the feature version of a java executable, such as 25: from its release file, or else by running it.
 feature_of()
 {
   local release
@@ -16,17 +16,12 @@ find_java()
 {
   local candidate
   for candidate in "${JAVA_HOME:+$JAVA_HOME/bin/java}" "$(command -v java || true)" /usr/lib/jvm/*/bin/java; do
-    if [[ -x "$candidate" && "$(feature_of "$candidate")" -ge 17 ]]; then
+    if [[ -x "$candidate" && "$(feature_of "$candidate")" -ge 25 ]]; then
       readlink -f "$candidate"
       return
     fi
   done
 }
 
-# Options that keep a newer Java from rejecting or warning about the libraries' use of Unsafe and native access.
-quiet_options_of()
-{
-  if [[ "$(feature_of "$1")" -ge 24 ]]; then
-    echo "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
-  fi
-}
+# Options that keep Java from warning about the libraries' use of Unsafe and native access.
+quiet=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)

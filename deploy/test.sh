@@ -50,7 +50,7 @@ run_tests()
     test_help
     return
   fi
-  command -v mvn > /dev/null || fail "no mvn found; install it (Debian: apt-get install maven)"
+  command -v mvn > /dev/null || fail "no mvn found; install Maven 3.10 or newer"
   cd "$home"
   case "${1:-}" in
     --system) mvn -B verify -Psystem "${@:2}" ;;

@@ -6,6 +6,9 @@
   <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.8.0</version></parent>
   <artifactId>sbe-schemas</artifactId>
   <name>Lockstep :: SBE Schemas</name>
+  <properties>
+    <maven.compiler.release>${client.java.release}</maven.compiler.release>
+  </properties>
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -7,6 +7,7 @@
   <artifactId>client</artifactId>
   <name>Lockstep :: Client</name>
   <properties>
+    <maven.compiler.release>${client.java.release}</maven.compiler.release>
     <test.jit>${test.jit.hot}</test.jit>
   </properties>
   <dependencies>

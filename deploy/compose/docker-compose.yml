@@ -124,7 +124,7 @@ services:
       start_period: 120s
 
   kafka:
-    image: apache/kafka:4.3.2
+    image: apache/kafka:4.4.0
     restart: unless-stopped
     stop_grace_period: 30s
     mem_limit: 1g

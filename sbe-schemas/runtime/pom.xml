@@ -7,6 +7,7 @@
   <artifactId>runtime</artifactId>
   <name>Lockstep :: Runtime</name>
   <properties>
+    <maven.compiler.release>${client.java.release}</maven.compiler.release>
     <test.jit>${test.jit.hot}</test.jit>
   </properties>
   <description>The media driver, idle strategies, clocks and key files that the client and the servers share</description>

@@ -10,8 +10,8 @@
   <properties>
     <unpacked>${project.basedir}/../target/lockstep-${project.version}</unpacked>
     <unpacked.server>${project.basedir}/../target/lockstep-server-${project.version}</unpacked.server>
-    <!-- Any image with bash and Java 17: a name with a registry, or tar:///path/of/an/image.tar -->
-    <image.base>eclipse-temurin:17-jre-jammy</image.base>
+    <!-- Any image with bash and Java 25: a name with a registry, or tar:///path/of/an/image.tar -->
+    <image.base>eclipse-temurin:25-jre-jammy</image.base>
     <image.name>lockstep:0.8.0</image.name>
     <!-- true: no image. -->
     <jib.skip>false</jib.skip>

@@ -167,7 +167,7 @@ class ServiceAllocationTest
             trade(sell, buy);
         }
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
-        final long threadId = Thread.currentThread().getId();
+        final long threadId = Thread.currentThread().threadId();
         threads.getThreadAllocatedBytes(threadId);
         final long eventsBefore = events.eventSeq();
         final long repliesBefore = egress.count;

@@ -167,6 +167,6 @@ public final class GatewaySetup implements AccountSetup
     @Override
     public void close()
     {
-        // Java 17's HttpClient has no close(). Its connections close when it is garbage collected.
+        http.shutdown();
     }
 }

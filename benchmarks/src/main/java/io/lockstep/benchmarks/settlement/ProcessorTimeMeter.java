@@ -47,7 +47,7 @@ final class ProcessorTimeMeter
         for (final long id : threads.getAllThreadIds())
         {
             final long usedNs = threads.getThreadCpuTime(id) - threadsBeforeNs.getOrDefault(id, 0L);
-            if (usedNs > 0 && id != Thread.currentThread().getId())
+            if (usedNs > 0 && id != Thread.currentThread().threadId())
             {
                 bridgeNs += usedNs;
                 threadNs = Math.max(threadNs, usedNs);

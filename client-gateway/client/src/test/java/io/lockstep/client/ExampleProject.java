@@ -68,7 +68,14 @@ final class ExampleProject
      */
     static Program start(final List<String> options, final String name, final String... args) throws IOException
     {
-        final List<String> command = new ArrayList<>(List.of(Program.java()));
+        return startOn(Program.java(), options, name, args);
+    }
+
+    /** @param java the executable. */
+    static Program startOn(final String java, final List<String> options, final String name, final String... args)
+        throws IOException
+    {
+        final List<String> command = new ArrayList<>(List.of(java));
         command.addAll(options);
         command.addAll(List.of("-cp", "target/classes:target/lib/*", name));
         command.addAll(List.of(args));

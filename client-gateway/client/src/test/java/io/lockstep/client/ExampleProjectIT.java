@@ -2,6 +2,7 @@ package io.lockstep.client;
 
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.Java17Locator;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -24,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Runs the example project with the packaged client against a real node. */
 @Timeout(600)
@@ -115,13 +119,17 @@ class ExampleProjectIT
         assertTrue(null == left || 0 == left.length, () -> "left behind: " + String.join(", ", left));
     }
 
-    @Test
-    void shouldRunTheProgramOfTheReadme() throws Exception
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRunTheProgramOfTheReadme(final boolean isOnJava17) throws Exception
     {
-        trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "for-readme-seller");
-        trading.deposit(1002, TestTrading.USDT, 100 * TestTrading.ONE, "for-readme-buyer");
-        trading.limit(1001, Side.SELL, PRICE, 1_000, "sell-readme");
-        try (Program program = ExampleProject.start(ExampleProject.OPTIONS, "com.example.MarketBuy",
+        final Path javaHome = isOnJava17 ? Java17Locator.home() : Path.of(System.getProperty("java.home"));
+        assumeTrue(null != javaHome, "no Java 17, which is the oldest Java that the client runs on");
+        trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "for-readme-seller-" + isOnJava17);
+        trading.deposit(1002, TestTrading.USDT, 100 * TestTrading.ONE, "for-readme-buyer-" + isOnJava17);
+        trading.limit(1001, Side.SELL, PRICE, 1_000, "sell-readme-" + isOnJava17);
+        try (Program program = ExampleProject.startOn(
+            javaHome.resolve("bin/java").toString(), ExampleProject.OPTIONS, "com.example.MarketBuy",
             cluster.ingressEndpoints(), keyFile(TestPrincipals.TRADER_1002)))
         {
             assertEquals(0, program.awaitExit(), program::output);

@@ -97,6 +97,12 @@ public final class SignedHttpClient
         client = (null == tls ? builder : builder.sslContext(tls)).build();
     }
 
+    /** Closes the connections, and aborts the requests in flight. */
+    public void shutdown()
+    {
+        client.shutdownNow();
+    }
+
     /** Sends an unsigned GET. The query may be empty. */
     public Response get(final String path, final String query) throws IOException
     {

@@ -82,7 +82,7 @@ class LauncherScriptTest
         copyScripts(root.resolve("deploy"));
         program(dir.resolve("bin/mvn"), MAVEN);
         program(dir.resolve("java/bin/java"), JAVA);
-        Files.writeString(dir.resolve("java/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(dir.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
     }
 
     @Test

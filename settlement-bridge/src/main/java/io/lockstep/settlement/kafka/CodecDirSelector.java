@@ -3,7 +3,7 @@ package io.lockstep.settlement.kafka;
 import io.lockstep.settlement.sink.SettlementConfiguration;
 import org.agrona.IoUtil;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.utils.ByteBufferOutputStream;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,6 +2,7 @@ package io.lockstep.settlement.cql;
 
 import io.lockstep.settlement.OwnServers;
 import io.lockstep.settlement.TestCertificate;
+import io.lockstep.testing.Java17Locator;
 import io.lockstep.testing.TestPorts;
 
 import java.io.IOException;
@@ -153,39 +154,7 @@ public final class CassandraProcess implements AutoCloseable
         {
             return "no " + CLASSPATH + ": build deploy/cassandra first";
         }
-        return null == javaHome() ? "Cassandra needs a Java 17 (CASSANDRA_JAVA_HOME)" : null;
-    }
-
-    private static Path javaHome()
-    {
-        final List<Path> homes = new ArrayList<>();
-        if (null != System.getenv("CASSANDRA_JAVA_HOME"))
-        {
-            homes.add(Path.of(System.getenv("CASSANDRA_JAVA_HOME")));
-        }
-        homes.add(Path.of(System.getProperty("java.home")));
-        try (Stream<Path> siblings = Files.list(Path.of("/usr/lib/jvm")))
-        {
-            siblings.sorted().forEach(homes::add);
-        }
-        catch (final IOException ignore)
-        {
-            // No such folder on this system: the other candidates remain.
-        }
-        return homes.stream().filter(CassandraProcess::isJava17).findFirst().orElse(null);
-    }
-
-    private static boolean isJava17(final Path home)
-    {
-        try
-        {
-            return Files.isExecutable(home.resolve("bin/java")) &&
-                Files.readString(home.resolve("release")).contains("JAVA_VERSION=\"17");
-        }
-        catch (final IOException ex)
-        {
-            return false;
-        }
+        return null == Java17Locator.home() ? "Cassandra needs a Java 17 (CASSANDRA_JAVA_HOME)" : null;
     }
 
     /**
@@ -214,7 +183,8 @@ public final class CassandraProcess implements AutoCloseable
             // Where it may, Cassandra locks its whole heap into memory.
             command.addAll(List.of("setpriv", "--bounding-set=-ipc_lock", "--inh-caps=-ipc_lock"));
         }
-        command.addAll(List.of(javaHome().resolve("bin/java").toString(), "-Xms512m", "-Xmx1g", "-XX:+UseSerialGC",
+        command.addAll(List.of(Java17Locator.home().resolve("bin/java").toString(),
+            "-Xms512m", "-Xmx1g", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-Xss512k", "-XX:MaxDirectMemorySize=128m", "-javaagent:" + jamm,
             "-XX:+UseTransparentHugePages", "-XX:ReservedCodeCacheSize=240m",
             "-Djdk.attach.allowAttachSelf=true", "-Dio.netty.tryReflectionSetAccessible=true",

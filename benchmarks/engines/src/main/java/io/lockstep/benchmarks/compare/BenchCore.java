@@ -49,6 +49,7 @@ import java.util.concurrent.Callable;
         ""})
 public final class BenchCore implements Callable<Integer>
 {
+    private static final int MIN_JAVA = 25;
     private static final String[] TIMED_STREAMS = {WorkloadRepository.GIVEN, "pairs-100", "deep-1m", "trade-heavy"};
 
     /** The selectable parts of the benchmark. */
@@ -165,7 +166,7 @@ public final class BenchCore implements Callable<Integer>
     {
         final int feature = feature();
         final EngineCommandFactory java =
-            new EngineCommandFactory(javaHome.resolve("bin").resolve("java").toString(), feature,
+            new EngineCommandFactory(javaHome.resolve("bin").resolve("java").toString(),
             exchangeCoreClasspath, Files.createDirectories(work.resolve("tmp").toAbsolutePath()),
             null == baselineDir ? null : Baseline.of(baselineDir, "benchmarks/engines", roundCount, spec.commandLine())
             .atNewestLevel(work.resolve("baseline-classes")));
@@ -248,6 +249,12 @@ public final class BenchCore implements Callable<Integer>
             throw new ParameterException(spec.commandLine(), "--java " + javaHome + ": not a Java home");
         }
         final String version = Files.readString(release).replaceAll("(?s).*JAVA_VERSION=\"([0-9]+).*", "$1");
-        return Integer.parseInt(version);
+        final int feature = Integer.parseInt(version);
+        if (feature < MIN_JAVA)
+        {
+            throw new ParameterException(
+                spec.commandLine(), "--java " + javaHome + ": must be Java " + MIN_JAVA + " or newer, not " + feature);
+        }
+        return feature;
     }
 }

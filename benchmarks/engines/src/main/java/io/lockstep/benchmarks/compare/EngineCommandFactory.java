@@ -14,7 +14,6 @@ import java.util.List;
  */
 final class EngineCommandFactory
 {
-    private static final int UNSAFE_WARNS_FROM_FEATURE = 24;
     private static final String EXCHANGE_CORE = "io.lockstep.benchmarks.exchangecore.ExchangeCoreProcess";
     /** JDK internals that exchange-core's Chronicle dependency needs. */
     private static final List<String> EXCHANGE_CORE_OPENS = List.of(
@@ -23,28 +22,24 @@ final class EngineCommandFactory
         "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED");
 
     private final String java;
-    private final int feature;
     private final String exchangeCoreClasspath;
     private final Path temporary;
     private final Baseline baseline;
 
     /**
      * @param java path of the java executable.
-     * @param feature its feature release, such as 17.
      * @param exchangeCoreClasspath separate from Lockstep's class path.
      * @param temporary folder for recordings and journals, on the disk under test.
      * @param baseline for {@link Engine#BASELINE}; null for none.
      */
     EngineCommandFactory(
         final String java,
-        final int feature,
         final String exchangeCoreClasspath,
         final Path temporary,
         final Baseline baseline)
     {
         this.baseline = baseline;
         this.java = java;
-        this.feature = feature;
         this.exchangeCoreClasspath = exchangeCoreClasspath;
         this.temporary = temporary;
     }
@@ -102,12 +97,8 @@ final class EngineCommandFactory
 
     private List<String> base(final String heap)
     {
-        final List<String> command = new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-Xms" + heap, "-Xmx" + heap,
-            "-XX:-UsePerfData", "-Djava.io.tmpdir=" + temporary));
-        if (feature >= UNSAFE_WARNS_FROM_FEATURE)
-        {
-            command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-        }
-        return command;
+        return new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-Xms" + heap, "-Xmx" + heap,
+            "-XX:-UsePerfData", "-Djava.io.tmpdir=" + temporary,
+            "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
     }
 }

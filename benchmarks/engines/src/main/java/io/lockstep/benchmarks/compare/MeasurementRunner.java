@@ -41,7 +41,7 @@ final class MeasurementRunner
     private final PrintStream progress;
 
     /**
-     * @param feature Java feature release, such as 17.
+     * @param feature Java feature release, such as 25.
      * @param warmUpCount unmeasured rounds.
      * @param roundCount measured rounds; in each, every engine runs once.
      * @param progress receives progress lines for the user.

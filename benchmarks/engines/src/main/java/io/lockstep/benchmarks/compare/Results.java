@@ -25,7 +25,7 @@ final class Results
     /**
      * One measured value.
      *
-     * @param java feature release, such as 17.
+     * @param java feature release, such as 25.
      * @param round from 1; 0 for a value that is measured once.
      * @param value must not contain a comma.
      */

@@ -42,6 +42,7 @@ public final class InstructionCounter
      *
      * @throws IOException if this machine cannot count.
      */
+    @SuppressWarnings("restricted") // Its JVM runs with --enable-native-access.
     public static void load() throws IOException
     {
         requirePlatform();

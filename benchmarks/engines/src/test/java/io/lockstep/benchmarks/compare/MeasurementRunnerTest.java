@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(180)
 class MeasurementRunnerTest
 {
-    private static final int JAVA = 17;
+    private static final int JAVA = 25;
     private static final Path EXCERPT = Path.of("src/test/resources/replay/avalanche-excerpt.tar.xz");
 
     @TempDir
@@ -43,7 +43,7 @@ class MeasurementRunnerTest
     private MeasurementRunner measurements(final Path given)
     {
         final EngineCommandFactory java = new EngineCommandFactory(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(), JAVA, "", folder, null);
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "", folder, null);
         return new MeasurementRunner(java, JAVA, new WorkloadRepository(java, folder, given), results, 1, 2,
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
     }
@@ -66,7 +66,7 @@ class MeasurementRunnerTest
     void shouldCompareWithABaselineInSeveralJvms() throws IOException
     {
         final EngineCommandFactory java = new EngineCommandFactory(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(), JAVA, "", folder,
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "", folder,
             new Baseline(System.getProperty("java.class.path")));
         final ByteArrayOutputStream progress = new ByteArrayOutputStream();
         new MeasurementRunner(java, JAVA, new WorkloadRepository(java, folder, EXCERPT), results, 1, 6,

@@ -3,9 +3,8 @@ package io.lockstep.gateway.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
@@ -47,6 +46,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import static io.lockstep.gateway.api.HttpFixture.ALICE;
 import static io.lockstep.gateway.api.HttpFixture.BOB;
@@ -58,7 +58,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class OpenApiTest
 {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     private static final JsonNode DOCUMENT = document();
     /** Two parameters that exclude each other. */
     private static final Set<Integer> EXCLUDED = Set.of(-1106, -1128);
@@ -200,12 +200,13 @@ class OpenApiTest
             operation.method(), operation.path() + '?' + query, null == permission ? null : "alice", null, null);
     }
 
-    private static Set<ValidationMessage> faults(final JsonNode content, final String json) throws IOException
+    private static Set<String> faults(final JsonNode content, final String json) throws IOException
     {
         final ObjectNode schema = MAPPER.createObjectNode();
         schema.putArray("allOf").add(content.at("/application~1json/schema"));
         schema.set("components", DOCUMENT.get("components"));
-        return SCHEMAS.getSchema(schema).validate(MAPPER.readTree(json));
+        return SCHEMAS.getSchema(schema).validate(MAPPER.readTree(json)).stream()
+            .map(Object::toString).collect(Collectors.toSet());
     }
 
     private static void check(final Operation operation, final HttpResponse<String> response) throws IOException

@@ -64,7 +64,7 @@ class FollowingAllocationTest
     /** Only the store's thread reads its clock after the start. */
     private long nanoTime()
     {
-        lastClockThreadId = Thread.currentThread().getId();
+        lastClockThreadId = Thread.currentThread().threadId();
         return 1;
     }
 

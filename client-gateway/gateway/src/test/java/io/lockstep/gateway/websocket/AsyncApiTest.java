@@ -3,9 +3,8 @@ package io.lockstep.gateway.websocket;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.projection.OrderInfo;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import static io.lockstep.gateway.api.HttpFixture.ALICE;
 import static io.lockstep.gateway.api.HttpFixture.BOB;
@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AsyncApiTest
 {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7);
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-zA-Z]+)}");
 
     @TempDir
@@ -56,7 +56,7 @@ class AsyncApiTest
         http.close();
     }
 
-    private Set<ValidationMessage> faults(final String message, final String json)
+    private Set<String> faults(final String message, final String json)
     {
         final ObjectNode schema = MAPPER.createObjectNode();
         final JsonNode payload = document.at("/components/messages/" + message + "/payload");
@@ -65,7 +65,8 @@ class AsyncApiTest
         schema.set("components", document.get("components"));
         try
         {
-            return SCHEMAS.getSchema(schema).validate(MAPPER.readTree(json));
+            return SCHEMAS.getSchema(schema).validate(MAPPER.readTree(json)).stream()
+                .map(Object::toString).collect(Collectors.toSet());
         }
         catch (final IOException ex)
         {

@@ -3,8 +3,8 @@ package io.lockstep.gateway.websocket;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import org.junit.jupiter.api.AfterAll;
@@ -48,7 +48,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class BinanceOrdersTest
 {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     private static final String BUY = "side=BUY&type=LIMIT&timeInForce=GTC&";
     private static final String SELL = "side=SELL&type=LIMIT&timeInForce=GTC&";
     private static final String STOP = "side=SELL&type=STOP_LOSS_LIMIT&timeInForce=GTC&stopPrice=40000&";
@@ -622,7 +622,7 @@ class BinanceOrdersTest
         {
             final ObjectNode schema = JSON.createObjectNode().put("$ref", "#/components/schemas/" + schemaName);
             schema.set("components", JSON.readTree(text).get("components"));
-            assertEquals(Set.of(), SCHEMAS.getSchema(schema).validate(json), json.toString());
+            assertEquals(List.of(), SCHEMAS.getSchema(schema).validate(json), json.toString());
 
             return json;
         }

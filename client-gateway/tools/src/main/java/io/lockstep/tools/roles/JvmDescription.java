@@ -33,8 +33,7 @@ public record JvmDescription(String heapVariable, String maxHeap, List<String> o
         "-Dsun.net.httpserver.nodelay=true",
         "-Dchronicle.analytics.disable=true");
 
-    /** From this feature version on, Java rejects or warns about the libraries' use of Unsafe and native access. */
-    public static final int QUIET_FROM_FEATURE = 24;
+    /** Without these, Java warns about the libraries' use of Unsafe and native access. */
     public static final List<String> QUIET =
         List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
@@ -60,11 +59,10 @@ public record JvmDescription(String heapVariable, String maxHeap, List<String> o
         };
     }
 
-    /** What the libraries need on the Java that runs this code. */
+    /** All options that the libraries need. */
     public static List<String> access()
     {
-        return Runtime.version().feature() < QUIET_FROM_FEATURE ?
-            OPENS : Stream.concat(OPENS.stream(), QUIET.stream()).toList();
+        return Stream.concat(OPENS.stream(), QUIET.stream()).toList();
     }
 
     /** An empty variable counts as unset, as in the shell. */

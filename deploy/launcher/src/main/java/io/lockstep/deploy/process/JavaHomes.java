@@ -56,7 +56,7 @@ public final class JavaHomes
             }
         }
         throw new CommandFailure("no Java 17 found for Cassandra, " +
-            "which runs on 17 only (the rest runs on 17 or newer): " +
+            "which runs on 17 only (the rest runs on 25 or newer): " +
             "install one (Debian: apt-get install openjdk-17-jdk-headless) or set " + CASSANDRA_JAVA_HOME);
     }
 

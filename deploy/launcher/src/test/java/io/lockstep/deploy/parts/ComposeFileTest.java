@@ -292,7 +292,7 @@ class ComposeFileTest
         }
         final Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\necho \"$@\"\n");
         assertTrue(java.toFile().setExecutable(true));
-        Files.writeString(dir.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(dir.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         final List<String> command = new ArrayList<>(List.of("bash", bin.resolve("run").toString()));
         command.addAll(arguments);
         final ProcessBuilder run = new ProcessBuilder(command).redirectErrorStream(true);

@@ -57,7 +57,7 @@ class RunScriptTest
         Files.copy(sources.resolve("deploy/java.sh"), bin.resolve("java.sh"));
         assertTrue(Files.writeString(bin.resolve("java"), JAVA).toFile().setExecutable(true));
         assertTrue(Files.writeString(bin.resolve("sleep"), SLEEP).toFile().setExecutable(true));
-        Files.writeString(dir.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(dir.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         Files.writeString(Files.createDirectories(dir.resolve("classpath")).resolve("settlement-bridge"), "a.jar\n");
         jar = Files.writeString(dir.resolve("a.jar"), "1");
     }

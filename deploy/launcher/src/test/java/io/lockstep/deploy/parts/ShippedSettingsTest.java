@@ -183,8 +183,7 @@ class ShippedSettingsTest
             JvmDescription.GATEWAY_MIN_HEAP_MIB, JvmDescription.GATEWAY_LARGE_HEAP_MIB,
             String.join(" ", JvmDescription.GATEWAY_SMALL_HEAP), String.join(" ", JvmDescription.GATEWAY_LARGE_HEAP)));
         assertPart("package/src/dist/bin/run", "(# Rendered from JvmDescription.\n).*?(# End of)", lines);
-        assertPart("java.sh", "(\nquiet_options_of.*?-ge )\\d+()", "" + JvmDescription.QUIET_FROM_FEATURE);
-        assertPart("java.sh", "(\nquiet_options_of.*?echo \")[^\"]*()", String.join(" ", JvmDescription.QUIET));
+        assertPart("java.sh", "(\nquiet=\\()[^)]*()", String.join(" ", JvmDescription.QUIET));
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.cyclonedx.model.LicenseChoice;
+import org.cyclonedx.model.LicenseItem;
 import org.cyclonedx.util.LicenseResolver;
 
 /** Writes the licence of every third-party jar with its text, and extracts the notices in the jars. Stateless. */
@@ -93,14 +94,18 @@ final class LicenceWriter
         for (final String text : List.of(licence.name(), licence.url()))
         {
             final LicenseChoice choice = text.isEmpty() ? null : LicenseResolver.resolve(text, false);
-            if (null != choice && null != choice.getLicenses() && !choice.getLicenses().isEmpty() &&
-                null != choice.getLicenses().get(0).getId())
+            if (null == choice || null == choice.getItems() || choice.getItems().isEmpty())
             {
-                return choice.getLicenses().get(0).getId();
+                continue;
             }
-            if (null != choice && null != choice.getExpression())
+            final LicenseItem item = choice.getItems().getFirst();
+            if (null != item.getLicense() && null != item.getLicense().getId())
             {
-                return choice.getExpression().getValue();
+                return item.getLicense().getId();
+            }
+            if (null != item.getExpression())
+            {
+                return item.getExpression().getValue();
             }
         }
         return OTHER_NAMES.entrySet().stream()

@@ -53,7 +53,7 @@ final class PodFiles
         write(home.resolve("bin/run"), Files.readString(DEPLOY.resolve("package/src/dist/bin/run")), "rwxr-xr-x");
         write(home.resolve("bin/java.sh"), Files.readString(DEPLOY.resolve("java.sh")), "rw-r--r--");
         write(home.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n", "rwxr-xr-x");
-        write(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n", "rw-r--r--");
+        write(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n", "rw-r--r--");
         Files.createDirectories(home.resolve("classpath"));
         for (final String module : List.of("cluster-node", "gateway", "settlement-bridge"))
         {

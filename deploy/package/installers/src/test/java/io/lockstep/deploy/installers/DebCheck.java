@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The .deb as the build made it. Runs after the package phase. */
 class DebCheck
@@ -130,6 +133,32 @@ class DebCheck
         final List<String> settings = parts.get("data.tar.gz").paths("/etc/").stream()
             .filter((path) -> path.endsWith(".properties") || path.startsWith("/etc/default/")).sorted().toList();
         assertEquals(settings, parts.get("control.tar.gz").text("/conffiles").lines().sorted().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "upgrade, usr/lib/jvm/a, 25, 0",
+        "upgrade, usr/local, 26, 0",
+        "upgrade, usr/lib/jvm/a, 24, 1",
+        "upgrade, usr, 1.8, 1",
+        "upgrade, opt/a, 25, 1",
+        "install, usr/lib/jvm/a, 17, 0"})
+    void shouldRejectAnUpgradeWithoutJava25(
+        final String action, final String javaHome, final String version, final int exitCode, @TempDir final Path root)
+        throws Exception
+    {
+        final Path java = Files.createDirectories(root.resolve(javaHome).resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho '    java.specification.version = " + version + "' >&2\n");
+        assertTrue(java.toFile().setExecutable(true));
+        final ProcessBuilder preinst = new ProcessBuilder(
+            "sh", "-c", parts.get("control.tar.gz").text("/preinst"), "preinst", action, "0.7.0");
+        preinst.environment().put("DPKG_ROOT", root.toString());
+
+        final Process process = preinst.start();
+        final String error = process.errorReader().readAllAsString();
+
+        assertEquals(exitCode, process.waitFor(), error);
+        assertEquals(0 != exitCode, error.contains("needs Java 25 or newer"), error);
     }
 
     /** The gateway's keys are put there before it first starts. */

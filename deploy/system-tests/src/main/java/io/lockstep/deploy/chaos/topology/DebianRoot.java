@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The root file system that all test hosts share: Debian 12 with systemd and Java. It is built once. Stateless. */
+/**
+ * The root file system that all test hosts share: Debian 12 with systemd, and the Java 17 that earlier releases depend
+ * on. Debian 12 has no Java 25, so each host mounts the launcher's. The root is built once. Stateless.
+ */
 public final class DebianRoot
 {
     static final Path DIR = Path.of("/var/cache/lockstep/base");

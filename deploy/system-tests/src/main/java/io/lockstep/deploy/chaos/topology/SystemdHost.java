@@ -90,8 +90,8 @@ final class SystemdHost
     {
         removeCgroups();
         final List<String> command = new ArrayList<>(List.of("setsid", "unshare", "--mount", "sh", "-ec", """
-            name=$0 dir=$1 base=$2 share=$3 image=$4 network=$5
-            shift 5
+            name=$0 dir=$1 base=$2 share=$3 image=$4 network=$5 java=$6
+            shift 6
             for cgroup; do mkdir -p "$cgroup"; echo $$ > "$cgroup/cgroup.procs"; done
             cd "$dir"
             mkdir -p work root state
@@ -100,9 +100,9 @@ final class SystemdHost
             rm -rf state/lost+found
             exec systemd-nspawn --boot --quiet -D root -M "$name" --register=no --keep-unit --resolv-conf=off \
             --link-journal=no --console=passive --network-namespace-path="$network" --capability=CAP_NET_ADMIN \
-            --bind "$share:%s" --bind "$dir/state:%s"
+            --bind "$share:%s" --bind "$dir/state:%s" --bind-ro "$java:/usr/lib/jvm/launcher"
             """.formatted(SHARE, STATE_DIR), name, dir.toString(), layers, share.toString(),
-            disk.image().toString(), TestNetwork.namespace(name)));
+            disk.image().toString(), TestNetwork.namespace(name), System.getProperty("java.home")));
         CGROUP_ROOTS.forEach((root) -> command.add(root.resolve(cgroup).toString()));
         nspawn = commands.start(command);
         Await.until(Await.TIMEOUT_MS, () -> !nspawn.isAlive() || findInit());
