@@ -123,7 +123,7 @@ public final class ScratchExchange
         {
             // Alternate between the wire forms, so that no form's first real command deoptimises the compiled code.
             exchange.wire = Wire.values()[(int)(rounds % Wire.values().length)];
-            exchange.advanceTo(exchange.round.get(exchange.round.size() - 1).name());
+            exchange.advanceTo(exchange.round.getLast().name());
             exchange.apply();
         }
         while (++rounds < MAX_WARM_UP_ROUNDS && clock.nanoTime() - deadlineNs < 0);

@@ -342,7 +342,7 @@ class IncrementalBackupTest
     {
         final List<String> lines = new ArrayList<>();
         new BackupChainVerifier(new EventChainScanner(EventChainScanner.UNKNOWN_HASH), lines::add).verify(backup);
-        return lines.get(lines.size() - 1);
+        return lines.getLast();
     }
 
     private static void assertWhole(final Path backup) throws DamagedFileException

@@ -300,13 +300,13 @@ final class ControlFixture
     ApprovalDecoder lastApproval()
     {
         final List<ApprovalDecoder> all = approvalEvents();
-        return all.get(all.size() - 1);
+        return all.getLast();
     }
 
     CommandAttributedDecoder lastAttribution()
     {
         final List<DirectBuffer> all = events(CommandAttributedDecoder.TEMPLATE_ID);
-        final DirectBuffer last = all.get(all.size() - 1);
+        final DirectBuffer last = all.getLast();
         return new CommandAttributedDecoder().wrapAndApplyHeader(last, 0, new MessageHeaderDecoder());
     }
 
@@ -317,7 +317,7 @@ final class ControlFixture
         new SnapshotTaker((length, claim) ->
         {
             frames.add(new UnsafeBuffer(ByteBuffer.allocateDirect(EventStream.FRAME_HEADER_LENGTH + length)));
-            claim.wrap(frames.get(frames.size() - 1), 0, EventStream.FRAME_HEADER_LENGTH + length);
+            claim.wrap(frames.getLast(), 0, EventStream.FRAME_HEADER_LENGTH + length);
         }).take(service.core, service.events, service.verdicts);
         final ServiceFixture next = new ServiceFixture();
         final SnapshotLoader loader = new SnapshotLoader(next.core, next.events, next.verdicts);

@@ -104,7 +104,7 @@ abstract class DeduplicatorFixture
 
     DirectBuffer last()
     {
-        return service.egress.replies.get(service.egress.replies.size() - 1);
+        return service.egress.replies.getLast();
     }
 
     CommandResultDecoder result()

@@ -475,7 +475,7 @@ class DeduplicatorTest extends DeduplicatorFixture
         for (int copy = 0; copy < 2; copy++)
         {
             send(sweep);
-            assertEquals(reason, reportOf(service.egress.replies.get(service.egress.replies.size() - 1)).closeReason());
+            assertEquals(reason, reportOf(service.egress.replies.getLast()).closeReason());
         }
     }
 

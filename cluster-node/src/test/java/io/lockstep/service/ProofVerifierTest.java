@@ -128,7 +128,7 @@ class ProofVerifierTest
         new SnapshotTaker((length, claim) ->
         {
             frames.add(new UnsafeBuffer(new byte[EventStream.FRAME_HEADER_LENGTH + length]));
-            claim.wrap(frames.get(frames.size() - 1), 0, EventStream.FRAME_HEADER_LENGTH + length);
+            claim.wrap(frames.getLast(), 0, EventStream.FRAME_HEADER_LENGTH + length);
         }).take(service.core, service.events, service.verdicts);
         return frames.stream().map((frame) ->
             HexFormat.of().formatHex(frame.byteArray(), EventStream.FRAME_HEADER_LENGTH, frame.capacity())).toList();

@@ -148,9 +148,9 @@ final class Replica
         }
         for (int i = 0; i < snapshotsLost && !snapshots.isEmpty(); i++)
         {
-            snapshots.remove(snapshots.size() - 1);
+            snapshots.removeLast();
         }
-        final Snapshot snapshot = snapshots.isEmpty() ? null : snapshots.get(snapshots.size() - 1);
+        final Snapshot snapshot = snapshots.isEmpty() ? null : snapshots.getLast();
         final int needed = null == snapshot ? 0 : snapshot.events;
         final int kept = Math.max(Math.min(needed, recorded.size()), recorded.size() - eventsLost);
         recordedBefore.clear();
@@ -182,7 +182,7 @@ final class Replica
         {
             return RecordedTail.emptyAt(position);
         }
-        final UnsafeBuffer last = new UnsafeBuffer(recordedBefore.get(recordedBefore.size() - 1));
+        final UnsafeBuffer last = new UnsafeBuffer(recordedBefore.getLast());
         return new RecordedTail(
             position,
             position,

@@ -74,7 +74,7 @@ public record RestoredStream(List<byte[]> events, List<byte[]> snapshot, long si
         new SnapshotTaker((length, claim) ->
         {
             frames.add(new UnsafeBuffer(ByteBuffer.allocateDirect(EventStream.FRAME_HEADER_LENGTH + length)));
-            claim.wrap(frames.get(frames.size() - 1), 0, EventStream.FRAME_HEADER_LENGTH + length);
+            claim.wrap(frames.getLast(), 0, EventStream.FRAME_HEADER_LENGTH + length);
         }).take(service.core, service.events, service.verdicts);
         return frames.stream().map((frame) ->
         {

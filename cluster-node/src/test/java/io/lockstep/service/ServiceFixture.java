@@ -172,7 +172,7 @@ final class ServiceFixture
         @Override
         public void commit()
         {
-            final UnsafeBuffer frame = frames.get(frames.size() - 1);
+            final UnsafeBuffer frame = frames.getLast();
             frame.putInt(0, frame.capacity());
         }
 
@@ -210,7 +210,7 @@ final class ServiceFixture
         egress.forget();
         logPosition += 256;
         ingress.onMessage(from, logPosition, NOW_NS + skippedNs + logPosition, buffer, 0, length);
-        return egress.replies.isEmpty() ? null : egress.replies.get(egress.replies.size() - 1);
+        return egress.replies.isEmpty() ? null : egress.replies.getLast();
     }
 
     /** Nothing comes but time. */

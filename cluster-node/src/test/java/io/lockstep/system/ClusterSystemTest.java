@@ -50,7 +50,7 @@ class ClusterSystemTest
         final String id = "o-" + ++orderCount;
         trading.limit(1001, Side.SELL, PRICE, QUANTITY, id);
         final List<DirectBuffer> replies = trading.limit(1002, Side.BUY, PRICE, QUANTITY, id);
-        final ExecutionReportDecoder report = TestClient.report(replies.get(replies.size() - 1));
+        final ExecutionReportDecoder report = TestClient.report(replies.getLast());
         assertEquals(OrderStatus.FILLED, report.orderStatus());
         return report.eventSeq();
     }

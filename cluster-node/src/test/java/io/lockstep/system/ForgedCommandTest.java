@@ -123,7 +123,7 @@ class ForgedCommandTest
     {
         final byte[] deposit = deposit();
         final List<DirectBuffer> replies = cashier.call(new UnsafeBuffer(deposit), deposit.length);
-        assertEquals(RejectCode.NONE, TestClient.result(replies.get(replies.size() - 1)).code());
+        assertEquals(RejectCode.NONE, TestClient.result(replies.getLast()).code());
         return cashier.lastSigned();
     }
 

@@ -230,7 +230,7 @@ class NodeSystemTest
             new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).limit(1002, Side.BUY, PRICE, QUANTITY, "b");
             final List<byte[]> after = cluster.recordedEvents(0);
             assertEquals(3, after.size(), "from the snapshot on: two orders and a trade");
-            assertArrayEquals(before.get(before.size() - 1), after.get(0), "made again as it was");
+            assertArrayEquals(before.getLast(), after.get(0), "made again as it was");
         }
     }
 

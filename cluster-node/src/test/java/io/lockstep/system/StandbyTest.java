@@ -81,7 +81,7 @@ class StandbyTest
             final List<String> lines = new ArrayList<>();
             final Path replica = StandbyPromoter.promote(standby.configuration(), lines::add);
 
-            assertTrue(lines.get(lines.size() - 1).contains("holds its log up to the closure"), lines.toString());
+            assertTrue(lines.getLast().contains("holds its log up to the closure"), lines.toString());
             final List<byte[]> events = old.recordedEvents(old.awaitReady());
             assertNull(trading.withdraw(1002, TestTrading.USDT, 1, "held-back"), "a promoted standby acknowledges");
             assertStartsWithAllEvents(replica, events);

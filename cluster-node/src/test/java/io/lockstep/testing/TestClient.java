@@ -266,7 +266,7 @@ public final class TestClient implements AutoCloseable, EgressListener
         {
             return false;
         }
-        final DirectBuffer last = answers.get(answers.size() - 1);
+        final DirectBuffer last = answers.getLast();
         if (SiteReportDecoder.TEMPLATE_ID == messageHeader.wrap(last, 0).templateId())
         {
             final PayoutState state = new SiteReportDecoder().wrapAndApplyHeader(last, 0, messageHeader).payoutState();

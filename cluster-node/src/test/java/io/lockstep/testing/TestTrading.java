@@ -72,7 +72,7 @@ public final class TestTrading
     private DirectBuffer one(final int blockLength)
     {
         final List<DirectBuffer> replies = client.call(buffer, MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
-        return replies.get(replies.size() - 1);
+        return replies.getLast();
     }
 
     /** Returns null if a SiteReport stands in place of the result. */

@@ -48,7 +48,7 @@ final class MemorySink implements EventSink
     public SinkPosition open() throws IOException
     {
         failWhenAway();
-        return held.isEmpty() ? start : SinkPosition.after(held.get(held.size() - 1));
+        return held.isEmpty() ? start : SinkPosition.after(held.getLast());
     }
 
     @Override
@@ -92,7 +92,7 @@ final class MemorySink implements EventSink
         if (!inFlight.isEmpty())
         {
             write(inFlight);
-            listener.onDurable(inFlight.get(inFlight.size() - 1), inFlight.size());
+            listener.onDurable(inFlight.getLast(), inFlight.size());
             inFlight.clear();
         }
     }
@@ -164,6 +164,6 @@ final class MemorySink implements EventSink
 
     long eventSeq()
     {
-        return held.isEmpty() ? start.eventSeq() : held.get(held.size() - 1).eventSeq();
+        return held.isEmpty() ? start.eventSeq() : held.getLast().eventSeq();
     }
 }

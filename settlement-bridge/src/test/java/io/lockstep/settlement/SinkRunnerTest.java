@@ -485,7 +485,7 @@ class SinkRunnerTest
     {
         final EventStreamFixture stream = EventStreamFixture.random(12, 200);
         final List<SettlementEvent> before = stream.events();
-        final UnsafeBuffer skippable = new UnsafeBuffer(before.get(before.size() - 1).bytes().clone());
+        final UnsafeBuffer skippable = new UnsafeBuffer(before.getLast().bytes().clone());
         new MessageHeaderEncoder().wrap(skippable, 0).templateId(998);
         new EventHeaderEncoder().wrap(skippable, MessageHeaderEncoder.ENCODED_LENGTH)
             .eventSeq(before.size() + 1).indexInCommand(0).reserved1((short)1);

@@ -24,7 +24,7 @@ final class LagSeries
 
     long lastNs()
     {
-        return lagsNs.isEmpty() ? 0 : lagsNs.get(lagsNs.size() - 1);
+        return lagsNs.isEmpty() ? 0 : lagsNs.getLast();
     }
 
     /**

@@ -49,7 +49,7 @@ final class FeedTransport implements OrderTransport, FeedListener
     {
         while (readers.size() > count)
         {
-            readers.remove(readers.size() - 1).close();
+            readers.removeLast().close();
         }
         while (readers.size() < count)
         {

@@ -59,7 +59,7 @@ class LatencyPlotTest
                 () -> "no rise right after " + percentile);
         });
         assertEquals(labels.get("50 %").getAttribute("x"), String.valueOf(points.get(0)[0]));
-        assertEquals(labels.get("max").getAttribute("x"), String.valueOf(points.get(points.size() - 1)[0]));
+        assertEquals(labels.get("max").getAttribute("x"), String.valueOf(points.getLast()[0]));
     }
 
     @Test

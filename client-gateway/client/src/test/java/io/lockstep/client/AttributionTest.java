@@ -91,7 +91,7 @@ class AttributionTest
         final byte[] attributed = transport.sent.get(0);
         final byte[] command = Arrays.copyOfRange(attributed, AttributionEncoder.LENGTH, attributed.length);
         assertArrayEquals(command, transport.sent.get(2));
-        assertArrayEquals(command, transport.sent.get(transport.sent.size() - 1));
+        assertArrayEquals(command, transport.sent.getLast());
 
         transport.deliver(Answers.refusal(correlationId, SetFeesDecoder.TEMPLATE_ID, RejectCode.NONE));
         transport.deliver(unknown);

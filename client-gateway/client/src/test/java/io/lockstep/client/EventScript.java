@@ -155,7 +155,7 @@ final class EventScript
     private void append(final UnsafeBuffer event)
     {
         events.add(event);
-        final long position = endPositions.isEmpty() ? 0 : endPositions.get(endPositions.size() - 1);
+        final long position = endPositions.isEmpty() ? 0 : endPositions.getLast();
         endPositions.add(EventStream.positionAfter(position, event.capacity()));
     }
 

@@ -532,7 +532,7 @@ class EventTailTest
         tail = EventTail.launch(context(Checkpoint.START).eventArchive(archive.dir()));
 
         Await.until(() -> "both nodes fail: " + problems, () -> tail.poll(1) >= 0 &&
-            null != tail.refusal() && problems.get(problems.size() - 1).contains("UNREACHABLE"));
+            null != tail.refusal() && problems.getLast().contains("UNREACHABLE"));
         assertTrue(tail.refusal().matches("node 0 BROKEN, .*events is missing"), tail.refusal());
 
         archive.write(expected.file(0));

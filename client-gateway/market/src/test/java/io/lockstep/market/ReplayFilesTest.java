@@ -191,7 +191,7 @@ class ReplayFilesTest
                 trades.subList(from, trades.size()).stream().takeWhile((trade) -> trade.timeUs() < endUs).toList();
             final LongSummaryStatistics range = own.stream().mapToLong(Trade::ticks).summaryStatistics();
             assertEquals(expected.get(minute), List.of(
-                own.get(0).ticks(), range.getMax(), range.getMin(), own.get(own.size() - 1).ticks(),
+                own.get(0).ticks(), range.getMax(), range.getMin(), own.getLast().ticks(),
                 own.stream().mapToLong(Trade::lots).sum(),
                 own.stream().filter(Trade::isTakerBuy).mapToLong(Trade::lots).sum()), "minute " + minute);
             assertTrue(own.stream().allMatch((trade) -> trade.lots() > 0), own::toString);

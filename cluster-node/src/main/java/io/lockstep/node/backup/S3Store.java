@@ -202,7 +202,7 @@ public final class S3Store implements BackupStore
             throw new IOException(s3.location() + " has no backup" + (null == name ? "" : " " + name) +
                 (names.isEmpty() ? "" : "; it has " + String.join(", ", names)));
         }
-        final String chosen = null == name ? names.get(names.size() - 1) : name;
+        final String chosen = null == name ? names.getLast() : name;
         final String source = s3.location() + "/" + chosen;
         if (isCopyOf(source, target))
         {

@@ -130,7 +130,7 @@ final class TermCopier
             }
             if (!followsLoss || position < end)
             {
-                runs.get(runs.size() - 1).add(buffer, offset, length);
+                runs.getLast().add(buffer, offset, length);
             }
             next[0] = EventStream.positionAfter(position, length);
             next[1] = eventSeq + 1;

@@ -122,7 +122,7 @@ class OpenOrderIndexTest
                 }
                 assertEquals(open.get(chosen).ref(),
                     registry.open(account(owner), id.set(open.get(chosen).clientOrderId())), what);
-                assertEquals(Order.NONE, registry.open(account(owner), id.set(gone.get(gone.size() - 1))), what);
+                assertEquals(Order.NONE, registry.open(account(owner), id.set(gone.getLast())), what);
             }
         }
         assertTrue(firstQuestions > 100, firstQuestions + " questions met an account without an index, " + what);

@@ -174,7 +174,7 @@ class LoneActorTest
             assertTrue(put(Sender.PREPARER, ApiKeyAction.CREATE,
                 newKey(name, keys.isEmpty() ? ADMIN | CASHIER : actor.permissions)));
             assertTrue(send(Sender.key("director"), Kind.DECIDE,
-                new Command.Decision(approvalIds.get(approvalIds.size() - 1), true, true)));
+                new Command.Decision(approvalIds.getLast(), true, true)));
         }
         approvalIds.clear();
         sent.clear();

@@ -164,7 +164,7 @@ public final class OracleRun
         final OracleRun run = new OracleRun(seed, commands, OFTEN);
         final Mismatch mismatch = run.run(coverage);
         return null == mismatch ? null : "seed " + seed + " command " + run.given.size() + " " +
-            run.given.get(run.given.size() - 1).kind() + ": " + mismatch.what();
+            run.given.getLast().kind() + ": " + mismatch.what();
     }
 
     /**

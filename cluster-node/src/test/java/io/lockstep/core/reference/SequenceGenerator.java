@@ -490,7 +490,7 @@ final class SequenceGenerator
             workload.then(() ->
             {
                 final List<ModelInstrument> all = List.copyOf(workload.exchange.catalog.instruments.values());
-                final ModelInstrument newest = all.get(all.size() - 1);
+                final ModelInstrument newest = all.getLast();
                 final Side side = chance.of(Side.values());
                 final long away = chance.between(-2, 9);
                 return workload.place(workload.owned(maker.limit(
@@ -501,7 +501,7 @@ final class SequenceGenerator
         {
             final List<ModelInstrument> all = List.copyOf(workload.exchange.catalog.instruments.values());
             return workload.command(Command.Kind.INSTRUMENT_STATUS, new Command.NewStatus(
-                all.get(all.size() - 1).definition.instrumentId(), InstrumentStatus.TRADING));
+                all.getLast().definition.instrumentId(), InstrumentStatus.TRADING));
         });
     }
 

@@ -92,6 +92,6 @@ final class Shrinker
     /** A difference of another sort may have another cause. */
     private boolean isSame(final Mismatch differs, final Command command)
     {
-        return differs.sort().equals(mismatch.sort()) && command.kind() == commands.get(commands.size() - 1).kind();
+        return differs.sort().equals(mismatch.sort()) && command.kind() == commands.getLast().kind();
     }
 }

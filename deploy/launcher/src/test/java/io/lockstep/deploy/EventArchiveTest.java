@@ -208,7 +208,7 @@ class EventArchiveTest
         awaitStores(lastSeq);
         final List<String> refills =
             log(Instance.BRIDGE).lines().filter((line) -> line.contains("sink cql replays from the nodes")).toList();
-        assertTrue(refills.get(refills.size() - 1).matches(".* at event \\d{6},.*"), "from a checkpoint: " + refills);
+        assertTrue(refills.getLast().matches(".* at event \\d{6},.*"), "from a checkpoint: " + refills);
     }
 
     /** Also shows that the earlier results came from the archive. */

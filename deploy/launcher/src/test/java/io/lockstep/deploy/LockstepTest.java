@@ -101,7 +101,7 @@ class LockstepTest
             Lockstep.commandLine().parseArgs((command + " --config bridge.properties").split(" ")).asCommandLineList();
 
         assertEquals(List.of(Path.of("bridge.properties")),
-            parsed.get(parsed.size() - 1).getMixins().values().stream().filter(BridgeOption.class::isInstance)
+            parsed.getLast().getMixins().values().stream().filter(BridgeOption.class::isInstance)
             .map((option) -> ((BridgeOption)option).file()).toList());
     }
 

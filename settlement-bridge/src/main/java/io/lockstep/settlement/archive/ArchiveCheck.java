@@ -109,9 +109,9 @@ final class ArchiveCheck
             }
             knownHashes.add(hash);
         }
-        if (0 == firstLinkedTerm && node.firstTerm() > 0 && current.get(current.size() - 1).firstSeq() > 1)
+        if (0 == firstLinkedTerm && node.firstTerm() > 0 && current.getLast().firstSeq() > 1)
         {
-            faults.add("the events before " + archive.path(current.get(current.size() - 1)) + " are missing");
+            faults.add("the events before " + archive.path(current.getLast()) + " are missing");
         }
         findMissingTail(endTerm, node.lastTerm());
         classifyOthers();

@@ -489,7 +489,7 @@ public final class CqlSink implements EventSink
             main.requireSound();
             requireChain(batch.get(0));
             current.requireSameHistory(batch);
-            final SettlementEvent last = batch.get(batch.size() - 1);
+            final SettlementEvent last = batch.getLast();
             tables.onSending(last.eventSeq());
             store(trades.map(batch, store.hasBalancesWithTrades()), RowBatch.timeOfLast(batch));
             failPoints.accept(FailPoint.TRADES_DURABLE);
@@ -530,7 +530,7 @@ public final class CqlSink implements EventSink
     private void onAppended(final List<SettlementEvent> batch) throws InterruptedException
     {
         fence.renew();
-        appended = Mark.after(batch.get(batch.size() - 1));
+        appended = Mark.after(batch.getLast());
         status.trades(appended.eventSeq());
         status.running();
         // This write is not awaited here: the next append() or check() awaits it.

@@ -244,7 +244,7 @@ final class CurrentStateWriter extends StoppableLoop
                 {
                     dueNs = System.nanoTime() + BATCH_INTERVAL_NS;
                     write(trades.map(batch), RowBatch.timeOfLast(batch));
-                    position = SinkPosition.after(batch.get(batch.size() - 1));
+                    position = SinkPosition.after(batch.getLast());
                     writeProgress(WRITING);
                     batch.clear();
                 }

@@ -206,7 +206,7 @@ final class ProjectionPass implements BatchPipeline.Target
     {
         if (!batch.isEmpty())
         {
-            given = SinkPosition.after(batch.get(batch.size() - 1));
+            given = SinkPosition.after(batch.getLast());
             givenNs = System.nanoTime();
         }
         final boolean isUrgent = isLast || given.eventSeq() <= singlyUntil || System.nanoTime() - givenNs > PAUSE_NS;
@@ -285,7 +285,7 @@ final class ProjectionPass implements BatchPipeline.Target
         if (seen < batch.size())
         {
             List<SettlementEvent> own = batch.subList((int)seen, batch.size());
-            member.last = own.get(own.size() - 1);
+            member.last = own.getLast();
             if (isFirstWrite)
             {
                 member.progress.begin(own.get(0));

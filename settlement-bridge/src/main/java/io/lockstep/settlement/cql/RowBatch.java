@@ -86,7 +86,7 @@ final class RowBatch
 
     static Instant timeOfLast(final List<SettlementEvent> batch)
     {
-        return timeOf(new EventView().wrap(batch.get(batch.size() - 1).buffer(), 0).header().clusterTimeNs());
+        return timeOf(new EventView().wrap(batch.getLast().buffer(), 0).header().clusterTimeNs());
     }
 
     /** Returns whether the rows of this account, market, order or trade belong to the shard. */

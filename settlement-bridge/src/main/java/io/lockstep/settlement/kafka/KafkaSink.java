@@ -479,7 +479,7 @@ public final class KafkaSink implements EventSink
             throw new KafkaException(ex.getMessage(), ex);
         }
         heldBefore = batch.size() > 1 ? SinkPosition.after(batch.get(batch.size() - 2)) : held;
-        held = SinkPosition.after(batch.get(batch.size() - 1));
+        held = SinkPosition.after(batch.getLast());
         if (null != baseText && batch.get(0).eventSeq() == written.base().eventSeq() + 1)
         {
             Files.deleteIfExists(seedFile);

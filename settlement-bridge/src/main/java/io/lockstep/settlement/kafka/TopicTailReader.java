@@ -96,7 +96,7 @@ public final class TopicTailReader implements AutoCloseable
         consumer.assign(List.of(partition));
         consumer.seek(partition, from);
         final List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(timeout).records(partition);
-        return records.isEmpty() ? null : records.get(records.size() - 1);
+        return records.isEmpty() ? null : records.getLast();
     }
 
     /** Returns the sink position in the last record of engine.outputs before {@code end}. */

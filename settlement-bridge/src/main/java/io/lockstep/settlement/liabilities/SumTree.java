@@ -47,7 +47,7 @@ final class SumTree
 
     Node root()
     {
-        return levels.get(levels.size() - 1)[0];
+        return levels.getLast()[0];
     }
 
     /** Returns the Merkle path of the leaf with this hash, from the bottom up. */

@@ -74,7 +74,7 @@ final class ArchiveSource
             {
                 final List<EventFileName> files = new ArrayList<>(List.of(leaf));
                 EventFileName before = byLastHash.get(leaf.firstHash());
-                while (null != before && before.firstSeq() < files.get(files.size() - 1).firstSeq())
+                while (null != before && before.firstSeq() < files.getLast().firstSeq())
                 {
                     files.add(before);
                     before = byLastHash.get(before.firstHash());
@@ -150,7 +150,7 @@ final class ArchiveSource
             for (int i = files.size() - 1; i >= 0 && 0 == last.eventSeq(); i--)
             {
                 final List<SettlementEvent> events = events(files.get(i), chainId);
-                last = events.isEmpty() ? last : SinkPosition.after(events.get(events.size() - 1));
+                last = events.isEmpty() ? last : SinkPosition.after(events.getLast());
             }
         }
 
@@ -170,7 +170,7 @@ final class ArchiveSource
         @Override
         public String name()
         {
-            return "the archive's files that lead to " + archive.path(files.get(files.size() - 1));
+            return "the archive's files that lead to " + archive.path(files.getLast());
         }
 
         @Override

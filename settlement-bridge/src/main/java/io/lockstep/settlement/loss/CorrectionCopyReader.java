@@ -129,9 +129,9 @@ final class CorrectionCopyReader
             }
         }
         row.add(field.toString().strip());
-        while (!row.isEmpty() && row.get(row.size() - 1).isEmpty())
+        while (!row.isEmpty() && row.getLast().isEmpty())
         {
-            row.remove(row.size() - 1);
+            row.removeLast();
         }
 
         // A spreadsheet that expects semicolons takes a whole line for one cell.

@@ -21,7 +21,7 @@ public final class ForkReader
     public static Fork newest(final LossRecords records, final EventSource nodes)
     {
         final List<LossRecord> all = records.all().stream().filter((record) -> !record.ranges().isEmpty()).toList();
-        final LossRecord newest = all.isEmpty() ? null : all.get(all.size() - 1);
+        final LossRecord newest = all.isEmpty() ? null : all.getLast();
         if (null == newest || null == newest.shared() || 0 == newest.sharedSeq())
         {
             return null;

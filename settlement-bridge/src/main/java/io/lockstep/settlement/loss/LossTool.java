@@ -164,7 +164,7 @@ public final class LossTool
         }
         status(LossRecorder.UNKNOWN);
         final List<LossRecord> all = records.all();
-        out.println("record: " + all.get(all.size() - 1).folder());
+        out.println("record: " + all.getLast().folder());
         return 0;
     }
 

@@ -212,7 +212,7 @@ final class RecordWriter implements AutoCloseable
 
     private long lastSeq()
     {
-        return ranges.isEmpty() ? 0 : ranges.get(ranges.size() - 1).lastSeq();
+        return ranges.isEmpty() ? 0 : ranges.getLast().lastSeq();
     }
 
     private String properties(final long branchHash)

@@ -104,7 +104,7 @@ public interface EventSink extends AutoCloseable
     default void append(final List<SettlementEvent> batch, final Listener listener) throws Exception
     {
         write(batch);
-        listener.onDurable(batch.get(batch.size() - 1), batch.size());
+        listener.onDurable(batch.getLast(), batch.size());
     }
 
     /** Blocks until all appended events are durable. */

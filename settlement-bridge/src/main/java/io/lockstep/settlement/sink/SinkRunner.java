@@ -666,7 +666,7 @@ public final class SinkRunner extends StoppableLoop
             return null != heldBack && skip();
         }
         nextBatchNs = System.nanoTime() + (batch.size() < maxEvents ? sink.batchIntervalNs() : 0);
-        final SettlementEvent last = batch.get(batch.size() - 1);
+        final SettlementEvent last = batch.getLast();
         try
         {
             sink.append(batch, this::onDurable);

@@ -62,7 +62,7 @@ class CheckpointFolderTest
         for (final long eventSeq : new long[]{100, 900, 200, 300})
         {
             files.add(folder.save(new CheckpointFolder.Mark(1, new Checkpoint(eventSeq, 64, 1), 0), "state"));
-            Files.setLastModifiedTime(files.get(files.size() - 1), FileTime.fromMillis(1_000L * files.size()));
+            Files.setLastModifiedTime(files.getLast(), FileTime.fromMillis(1_000L * files.size()));
         }
 
         folder.keepLast(2);

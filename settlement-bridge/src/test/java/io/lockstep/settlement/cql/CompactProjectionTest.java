@@ -85,7 +85,7 @@ class CompactProjectionTest
     void shouldNotBeCompleteWhileItHoldsBalances()
     {
         final Projection held = new HeldBalances((batch, wholeAfter) -> List.of(), KeyRange.ALL, 3_600_000);
-        final SettlementEvent last = EVENTS.get(EVENTS.size() - 1);
+        final SettlementEvent last = EVENTS.getLast();
         final RowsInMemory store = new RowsInMemory();
         for (final List<SettlementEvent> batch : List.of(EVENTS.subList(0, 500), EVENTS.subList(500, EVENTS.size())))
         {

@@ -58,7 +58,7 @@ final class HistoryAnswers
         assertTrue(history.isThere());
         for (int round = 0; round < rounds; round++)
         {
-            final SettlementEvent last = random.nextBoolean() ? events.get(events.size() - 1) : any((event) -> true);
+            final SettlementEvent last = random.nextBoolean() ? events.getLast() : any((event) -> true);
             final Dropped dropped = new Dropped(last.chainId(), last.eventSeq(), keys.wrap(last.bytes()).timeNs());
             askForPages(dropped);
             askForOrder(dropped);
@@ -210,7 +210,7 @@ final class HistoryAnswers
     /** Also asks for all closed orders of every account. */
     HistoryAnswers withAllOrders()
     {
-        final SettlementEvent last = events.get(events.size() - 1);
+        final SettlementEvent last = events.getLast();
         final Dropped dropped = new Dropped(last.chainId(), last.eventSeq(), keys.wrap(last.bytes()).timeNs());
         final HistoryQuery all = HistoryQuery.newest(HistoryQuery.EVERYWHERE, events.size());
         events.stream().map((event) -> keys.wrap(event.bytes()).accountId(0)).distinct().toList().forEach(

@@ -44,7 +44,7 @@ final class ReleasedStore
         store.run("INSERT INTO " + keyspace + ".schema_version (id, version) VALUES ('main', 4)");
         final List<Row> rows = new ArrayList<>(new RowMapper().map(events));
         rows.add(
-            RowMapper.progress(CqlSink.MAIN, SinkPosition.after(events.get(events.size() - 1)), "", Instant.now()));
+            RowMapper.progress(CqlSink.MAIN, SinkPosition.after(events.getLast()), "", Instant.now()));
         rows.removeIf((row) -> !FILLED.contains(row.table()) || !tables.containsKey(row.table().cqlName()));
         for (final Row row : rows)
         {

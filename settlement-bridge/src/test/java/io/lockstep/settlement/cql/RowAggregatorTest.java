@@ -321,7 +321,7 @@ class RowAggregatorTest
     void shouldNotBeCompleteWhileItHoldsSums()
     {
         final List<SettlementEvent> events = EventStreamFixture.random(1, 1_000).events();
-        final SettlementEvent last = events.get(events.size() - 1);
+        final SettlementEvent last = events.getLast();
         final Projection projection = new RowMapper(System::currentTimeMillis, RowReader.NONE, KeyRange.ALL,
             EnumSet.allOf(TableGroup.class), TimeUnit.HOURS.toMillis(1)).asProjection();
         final RowsInMemory store = new RowsInMemory();

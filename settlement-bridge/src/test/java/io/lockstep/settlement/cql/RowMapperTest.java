@@ -211,7 +211,7 @@ class RowMapperTest
     private Row last(final Table table)
     {
         final List<Row> all = of(map(stream.events()), table);
-        return all.get(all.size() - 1);
+        return all.getLast();
     }
 
     private Row current(final long orderId)
@@ -370,7 +370,7 @@ class RowMapperTest
         final List<Row> ledger = of(map(stream.events()), Table.BALANCE_LEDGER);
         assertEquals(Arrays.asList(1002L, 1001L, null), ledger.subList(ledger.size() - 3, ledger.size()).stream()
             .map((row) -> row.get("counterparty_user_id")).toList());
-        assertEquals("ticket-9", ledger.get(ledger.size() - 1).get("note"));
+        assertEquals("ticket-9", ledger.getLast().get("note"));
         assertNull(ledger.get(0).get("note"));
     }
 

@@ -26,7 +26,7 @@ class UnsyncedRowCacheTest
             final List<Row> rows = new RowMapper(System::currentTimeMillis, cache, KeyRange.ALL).map(batch);
             cache.onWrite(rows);
             rows.forEach(written::write);
-            cache.onSynced(isSynced ? batch.get(batch.size() - 1).eventSeq() : 0);
+            cache.onSynced(isSynced ? batch.getLast().eventSeq() : 0);
         }
         return written.lines();
     }

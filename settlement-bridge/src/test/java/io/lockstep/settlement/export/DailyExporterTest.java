@@ -212,7 +212,7 @@ class DailyExporterTest
     void shouldReportARejectedOrderButNoOtherRejectedCommand() throws IOException
     {
         final List<SettlementEvent> events = new EventStreamFixture().begin().reject(1001).reject(1002).events();
-        new CommandRejectedEncoder().wrap(events.get(events.size() - 1).buffer(), MessageHeaderEncoder.ENCODED_LENGTH)
+        new CommandRejectedEncoder().wrap(events.getLast().buffer(), MessageHeaderEncoder.ENCODED_LENGTH)
             .refTemplateId(NewOrderDecoder.TEMPLATE_ID);
 
         final JsonNode records = orderBook(events).at("/OrdrRpt/New/Ordr");

@@ -137,7 +137,7 @@ class KafkaSinkTest
         assertExactlyOnce();
         try (KafkaSink sink = new KafkaSink(configuration(), status, "test"))
         {
-            assertEquals(SinkPosition.after(events.get(events.size() - 1)), sink.open());
+            assertEquals(SinkPosition.after(events.getLast()), sink.open());
         }
     }
 
@@ -356,7 +356,7 @@ class KafkaSinkTest
         {
             position = sink.open();
             writeFrom(sink, position, events.size(), batch);
-            return SinkPosition.after(events.get(events.size() - 1));
+            return SinkPosition.after(events.getLast());
         }
         catch (final Killed ex)
         {

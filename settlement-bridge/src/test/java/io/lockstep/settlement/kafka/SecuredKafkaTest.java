@@ -85,7 +85,7 @@ class SecuredKafkaTest
             sink.open();
             sink.write(events);
         }
-        assertEquals(SinkPosition.after(events.get(events.size() - 1)), open(good));
+        assertEquals(SinkPosition.after(events.getLast()), open(good));
 
         assertCure("correct kafka.key.file", configuration("guess", certificate));
         assertCure("correct the kafka.tls keys",

@@ -175,7 +175,7 @@ class ArchiveSourceTest
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldGiveUpAHungArchive() throws Exception
     {
-        final Path last = files.get(files.size() - 1);
+        final Path last = files.getLast();
         Files.delete(last);
         assertEquals(0, new ProcessBuilder("mkfifo", last.toString()).start().waitFor());
 

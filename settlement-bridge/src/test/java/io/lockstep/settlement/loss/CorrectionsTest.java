@@ -386,7 +386,7 @@ class CorrectionsTest
         try (RestoreFixture restore = cut(1))
         {
             final List<SettlementEvent> events = new ArrayList<>(restore.lost);
-            final SettlementEvent last = events.get(events.size() - 1);
+            final SettlementEvent last = events.getLast();
             events.set(events.size() - 1, new SettlementEvent(
                 last.eventSeq(), last.position(), last.chainHash() + 1, last.chainId(), last.bytes()));
 

@@ -154,7 +154,7 @@ class LostRestrictionsTest
 
             final List<String> open = restore.apply(record);
 
-            assertTrue(open.get(open.size() - 1).contains("HALT_TRADING: FAILED, it waits"), open::toString);
+            assertTrue(open.getLast().contains("HALT_TRADING: FAILED, it waits"), open::toString);
         }
     }
 

@@ -170,7 +170,7 @@ final class RestoreFixture implements RestoredHistory.Source, AutoCloseable
             @Override
             public SinkPosition last()
             {
-                return SinkPosition.after(events.get(events.size() - 1));
+                return SinkPosition.after(events.getLast());
             }
 
             @Override

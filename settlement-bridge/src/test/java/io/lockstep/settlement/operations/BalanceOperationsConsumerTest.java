@@ -562,7 +562,7 @@ class BalanceOperationsConsumerTest
                     missing.add(new AnswerWriter.Answer(record, record.key(), record.value()));
                 }
             }
-            final OffsetAndMetadata next = new OffsetAndMetadata(records.get(records.size() - 1).offset() + 1);
+            final OffsetAndMetadata next = new OffsetAndMetadata(records.getLast().offset() + 1);
             writer.write(new ConsumerRecords<>(Map.of(source, records), Map.of(source, next)), missing);
             return missing.size();
         }

@@ -39,7 +39,7 @@ public final class FutureEvents
             new MessageHeaderEncoder().wrap(buffer, 0).blockLength(length - BODY).version(1);
             hash = EventChain.sealExtended(hash, buffer.addressOffset(), length, hashOffset(event));
             result.add(new byte[length]);
-            buffer.getBytes(0, result.get(result.size() - 1));
+            buffer.getBytes(0, result.getLast());
         }
         return result;
     }

@@ -33,7 +33,7 @@ public final class MemoryTables implements StoreCheck.RowSource
         TableCheck.MUTABLE.forEach((table) -> rows(table.cqlName()).sort(Comparator
             .comparingLong((Map<String, Object> row) -> row.get("event_seq") instanceof Long seq ? seq : 0)
             .thenComparing((row) -> new TreeMap<>(row).toString())));
-        final SinkPosition end = SinkPosition.after(events.get(events.size() - 1));
+        final SinkPosition end = SinkPosition.after(events.getLast());
         add("settlement_progress", Map.of("id", "main", "chain_id", Long.toUnsignedString(end.chainId()),
             "event_seq", end.eventSeq(), "position", end.checkpoint().position(), "nodes", "n",
             "chain_hash", Long.toUnsignedString(end.checkpoint().chainHash()), "updated_at", Instant.now()));

@@ -112,7 +112,7 @@ class NodeArchiveReaderTest
                 await().atMost(20, TimeUnit.SECONDS).pollDelay(0, TimeUnit.SECONDS)
                     .until(() -> publication.offer(event.buffer(), 0, event.bytes().length) > 0);
             }
-            final long end = events.get(events.size() - 1).position();
+            final long end = events.getLast().position();
             await().atMost(20, TimeUnit.SECONDS).until(() -> end == node.recordedPosition());
 
             final NodesCheck nodes = new NodesCheck(List.of(node, node), Set.of(), TimeUnit.SECONDS.toNanos(20));

@@ -287,7 +287,7 @@ class RangeReadsTest
         system.tables.add("settled_trades", Map.of("trade_id", 999L, "output_sequence", 30L));
         assertFinds("surplus pass settled_trades: .* 1 surplus.* events 30 to 31 match no event", passInSlices());
 
-        trades.remove(trades.size() - 1);
+        trades.removeLast();
         trades.remove(0);
         assertFinds("surplus pass settled_trades: .* 1 missing.*", passInSlices());
 
@@ -317,7 +317,7 @@ class RangeReadsTest
     private String lastLineOfAPass()
     {
         final List<Check> checks = new SurplusPass(model).run(system.tables, scope(), Long.MAX_VALUE);
-        return checks.get(checks.size() - 1).line();
+        return checks.getLast().line();
     }
 
     @Test

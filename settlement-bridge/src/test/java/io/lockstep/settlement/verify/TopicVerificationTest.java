@@ -107,7 +107,7 @@ class TopicVerificationTest
         final List<String> names = new ArrayList<>(FROM_EVENTS);
         names.add(KafkaTopics.WRITER);
         topics = MemoryTopics.of(written, names);
-        final BalanceLegDecoder after = new EventView().wrap(EVENTS.get(EVENTS.size() - 1).buffer(), 0).balance()
+        final BalanceLegDecoder after = new EventView().wrap(EVENTS.getLast().buffer(), 0).balance()
             .balance();
         operation("{'type':'deposit','data':{'request_id':'op-1','user_id':'1001','asset_id':1,'amount':500}}",
             "{'request_id':'op-1','success':true,'message':'ok','code':'NONE','type':'TransferIn','user_id':1001," +

@@ -160,7 +160,7 @@ final class RejectExplainer
         final boolean hasPair = ContingencyType.OCO == list.terms().contingencyType() || 3 == orders.size();
         if (RejectCode.INVALID_COMBINATION == reject && hasPair)
         {
-            final Side side = orders.get(orders.size() - 1).terms().side();
+            final Side side = orders.getLast().terms().side();
             final boolean hasIcebergStop = orders.stream().map(NewOrder::terms).anyMatch((order) ->
                 OrderInfo.isConditional(order.orderType()) && OrderInfo.NONE != order.displayQuantity());
             final boolean hasDecrement =

@@ -274,7 +274,7 @@ final class OutcomeAssembler implements ExchangeListener
     {
         final boolean isTaker = Bool.FALSE == report.isMaker();
         final long omittedCount = isTaker && request.takerOrderId == report.orderId() && !request.fills.isEmpty() ?
-            report.tradeId() - request.fills.get(request.fills.size() - 1).tradeId() - 1 : 0;
+            report.tradeId() - request.fills.getLast().tradeId() - 1 : 0;
         request.takerOrderId = isTaker ? report.orderId() : 0;
         request.fills.add(new FillReport(
             report.tradeId(), report.lastPrice(), report.lastQuantity(), report.feeAmount(), report.feeAssetId(),

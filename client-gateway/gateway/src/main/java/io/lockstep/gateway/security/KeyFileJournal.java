@@ -101,7 +101,7 @@ final class KeyFileJournal
     private synchronized void add(final KeyDigest digest, final List<Long> state)
     {
         final List<List<Long>> history = histories.get(digest);
-        if (null == history || !state.equals(history.isEmpty() ? List.of() : history.get(history.size() - 1)))
+        if (null == history || !state.equals(history.isEmpty() ? List.of() : history.getLast()))
         {
             put(digest, state);
             unwritten.append(digest.hex());

@@ -353,13 +353,13 @@ public final class KeyFileReconciler
             final List<Long> earlier = null == history ? List.of() :
                 history.stream().map((state) -> state.get(attribute.ordinal())).toList();
             final long value = attribute.fingerprint(ofFile);
-            if (earlier.isEmpty() || value == earlier.get(earlier.size() - 1))
+            if (earlier.isEmpty() || value == earlier.getLast())
             {
                 final boolean isConflict = SealedKey.IMPORTED_VERSION == sealed.version() ||
                     earlier.isEmpty() && mayBeWithdrawal(attribute, ofFile, ofCluster, sealed, null != history);
                 conflict = isConflict ? attribute.words() : conflict;
             }
-            else if (attribute.fingerprint(ofCluster) != earlier.get(earlier.size() - 1) ||
+            else if (attribute.fingerprint(ofCluster) != earlier.getLast() ||
                 KeyAttribute.DIALECT != attribute && earlier.contains(value))
             {
                 // A conflict: both the file and the cluster have changed, or the file has reverted to a withdrawn

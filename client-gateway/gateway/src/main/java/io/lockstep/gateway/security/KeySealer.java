@@ -67,7 +67,7 @@ public final class KeySealer
     public KeySealer(final List<byte[]> secrets)
     {
         secrets.forEach((secret) -> keys.add(SealingKey.of(secret)));
-        principalSecret = secrets.get(secrets.size() - 1);
+        principalSecret = secrets.getLast();
     }
 
     /** The result may be longer than {@link #MAX_SEALED_LENGTH}, and the cluster cannot store it then. */

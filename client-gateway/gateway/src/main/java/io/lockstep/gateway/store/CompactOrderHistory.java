@@ -159,7 +159,7 @@ final class CompactOrderHistory implements OrderHistory, StoredChainReader.Order
             // Orders that closed at the same time are sorted by id, so they must be in one batch.
             final List<Change> some = new ArrayList<>();
             while (null != next && (some.size() < Math.min(ORDERS_PER_BATCH, query.limit()) ||
-                query.isByTime() && next.timeNs == some.get(some.size() - 1).timeNs))
+                query.isByTime() && next.timeNs == some.getLast().timeNs))
             {
                 some.add(next);
                 next = changes.hasNext() ? changes.next() : null;

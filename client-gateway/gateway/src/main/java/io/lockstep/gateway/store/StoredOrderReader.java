@@ -165,7 +165,7 @@ final class StoredOrderReader
     {
         final List<Change> some = new ArrayList<>();
         while (changes.hasNext() && (some.size() < ORDERS_PER_BATCH ||
-            query.isByTime() && changes.peek().timeNs() == some.get(some.size() - 1).timeNs()))
+            query.isByTime() && changes.peek().timeNs() == some.getLast().timeNs()))
         {
             some.add(changes.next());
         }

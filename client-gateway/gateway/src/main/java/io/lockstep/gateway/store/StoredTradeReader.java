@@ -145,7 +145,7 @@ final class StoredTradeReader
     private void add(final List<TakerTrade> group, final long beginId, final List<AggregateTrade> found)
     {
         final TradeView one = group.get(0).trade;
-        final TradeView other = group.get(group.size() - 1).trade;
+        final TradeView other = group.getLast().trade;
         final long firstTradeId = Math.min(one.tradeId(), other.tradeId());
         if (firstTradeId >= beginId && isWithinTimes(one))
         {

@@ -26,8 +26,8 @@ record Block(String keyword, String title, List<String> lines, String location)
             }
             if (line.startsWith(" "))
             {
-                final List<String> lines = blocks.get(blocks.size() - 1).lines();
-                lines.add((line.startsWith(CONTINUATION) ? lines.remove(lines.size() - 1) + ' ' : "") + line.strip());
+                final List<String> lines = blocks.getLast().lines();
+                lines.add((line.startsWith(CONTINUATION) ? lines.removeLast() + ' ' : "") + line.strip());
             }
             else
             {

@@ -68,7 +68,7 @@ class LogonTest
     private RawFixClient connect(final SessionKind kind, final FixProfile profile) throws IOException
     {
         clients.add(new RawFixClient(fixture.port(kind), profile));
-        return clients.get(clients.size() - 1);
+        return clients.getLast();
     }
 
     private RawFixClient plain() throws IOException

@@ -77,7 +77,7 @@ class CandlesTest
         {
             final String what = "seed " + seed + " interval " + interval;
             final List<Candle> newest = candles.newest(interval, offsetMs, nowMs, 1_000).candles();
-            final Candle last = newest.get(newest.size() - 1);
+            final Candle last = newest.getLast();
             assertTrue(last.openTimeMs() <= nowMs && nowMs <= last.closeTimeMs(), what);
             check(newest, what);
             final List<Candle> oldest = candles.oldest(interval, offsetMs, 0, nowMs, 1_000).candles();
@@ -112,11 +112,11 @@ class CandlesTest
                 candle.openTimeMs(), candle.closeTimeMs(), traded.get(0).price(),
                 traded.stream().mapToLong(TradeView::price).max().orElseThrow(),
                 traded.stream().mapToLong(TradeView::price).min().orElseThrow(),
-                traded.get(traded.size() - 1).price(),
+                traded.getLast().price(),
                 sum(traded, TradeView::quantity, (trade) -> true),
                 sum(traded, TradeView::quoteAmount, (trade) -> true),
                 sum(traded, TradeView::quantity, isTakerBuy), sum(traded, TradeView::quoteAmount, isTakerBuy),
-                traded.size(), traded.get(0).tradeId(), traded.get(traded.size() - 1).tradeId()), candle, what);
+                traded.size(), traded.get(0).tradeId(), traded.getLast().tradeId()), candle, what);
         }
     }
 

@@ -177,7 +177,7 @@ class RestoredModelTest
         assertEquals(model.amendments().of(1, 0, 10).get(1).eventSeq(), lastMissing);
         assertEquals(model.amendments().of(1, lastMissing + 1, 10), restored.amendments().of(1, 0, 10));
         script.limit(2, ALICE, Side.SELL, TimeInForce.GTC, PRICE, 10, "second");
-        events.get(events.size() - 1).run();
+        events.getLast().run();
         assertEquals(0, restored.amendments().lastMissing(2));
     }
 

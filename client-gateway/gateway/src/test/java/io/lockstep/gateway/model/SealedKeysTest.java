@@ -30,13 +30,13 @@ class SealedKeysTest
     private UnsafeBuffer next()
     {
         events.add(new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ApiKeyChangedEncoder.BLOCK_LENGTH]));
-        return events.get(events.size() - 1);
+        return events.getLast();
     }
 
     private void apply(final EventHeaderEncoder eventHeader)
     {
         eventHeader.eventSeq(events.size()).lastOfCommand((short)1);
-        model.apply(events.get(events.size() - 1), 0);
+        model.apply(events.getLast(), 0);
     }
 
     private void put(final int key, final int version)

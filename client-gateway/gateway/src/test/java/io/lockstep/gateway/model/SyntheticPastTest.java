@@ -73,7 +73,7 @@ class SyntheticPastTest
                     assertMadeUp(candle);
                 }
             }
-            assertEquals(firstPrice + 2 * TICK, page.get(page.size() - 1).closePrice());
+            assertEquals(firstPrice + 2 * TICK, page.getLast().closePrice());
             assertEquals(2, page.stream().mapToLong(Candle::count).sum());
         }
         assertEquals(END_MS, candles.syntheticUntilMs().orElseThrow());
@@ -108,7 +108,7 @@ class SyntheticPastTest
                     whole.openTimeMs(), whole.closeTimeMs(), parts.get(0).openPrice(),
                     parts.stream().mapToLong(Candle::highPrice).max().orElseThrow(),
                     parts.stream().mapToLong(Candle::lowPrice).min().orElseThrow(),
-                    parts.get(parts.size() - 1).closePrice(), sum(parts, Candle::quantity),
+                    parts.getLast().closePrice(), sum(parts, Candle::quantity),
                     sum(parts, Candle::quoteAmount), sum(parts, Candle::takerBuyQuantity),
                     sum(parts, Candle::takerBuyQuoteAmount), parts.stream().mapToLong(Candle::count).sum(),
                     whole.firstTradeId(), whole.lastTradeId()));

@@ -95,7 +95,7 @@ class ReportJournalTest
     {
         final List<ChangeReport> reports = page.reports();
         return reports.isEmpty() ? page.status().name() :
-            reports.get(0).order().orderId() + ".." + reports.get(reports.size() - 1).order().orderId();
+            reports.get(0).order().orderId() + ".." + reports.getLast().order().orderId();
     }
 
     @Test

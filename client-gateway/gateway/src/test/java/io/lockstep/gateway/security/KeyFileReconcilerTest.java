@@ -302,7 +302,7 @@ class KeyFileReconcilerTest
         assertEquals("rejected".equals(inForce) ? inForce : describe(keyOf(inForce)), describe(store.find(KEY)));
         assertEquals(actions.endsWith("REJECT"), store.whyAbsent(KEY).contains("disagree"));
         assertTrue(!actions.endsWith("REJECT") ||
-            reasons.get(reasons.size() - 1).contains("lockstep admin revoke-key key:" + KEY.hex()), reasons::toString);
+            reasons.getLast().contains("lockstep admin revoke-key key:" + KEY.hex()), reasons::toString);
     }
 
     private static String describe(final ApiKey key)

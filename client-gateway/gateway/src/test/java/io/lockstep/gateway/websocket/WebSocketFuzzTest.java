@@ -214,7 +214,7 @@ class WebSocketFuzzTest
             {
                 assertTrue(frame.payload().length <= 125);
                 assertTrue(WireClient.PONG == frame.opcode() ||
-                    WireClient.CLOSE == frame.opcode() && frame == frames.get(frames.size() - 1));
+                    WireClient.CLOSE == frame.opcode() && frame == frames.getLast());
             }
         }
     }

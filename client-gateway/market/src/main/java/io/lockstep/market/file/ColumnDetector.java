@@ -319,7 +319,7 @@ record ColumnDetector(ColumnLayout layout, List<TextRow> sample, CellParser pars
         try
         {
             isNewestFirst = parser.timeUs(layout.time(sample.get(0)), order) >
-                parser.timeUs(layout.time(sample.get(sample.size() - 1)), order);
+                parser.timeUs(layout.time(sample.getLast()), order);
         }
         catch (final IllegalArgumentException ex)
         {

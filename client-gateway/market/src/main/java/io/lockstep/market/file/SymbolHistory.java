@@ -39,7 +39,7 @@ public final class SymbolHistory
     /** The epoch time of the last trade, or the end of the last candle. */
     public long endUs()
     {
-        return segments.get(segments.size() - 1).endUs();
+        return segments.getLast().endUs();
     }
 
     public RowStatistics statistics()

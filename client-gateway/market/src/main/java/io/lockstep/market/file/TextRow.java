@@ -24,9 +24,9 @@ record TextRow(long line, List<String> cells, int fieldCount, boolean isComment)
         {
             cells.add(clean(field));
         }
-        while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty())
+        while (!cells.isEmpty() && cells.getLast().isEmpty())
         {
-            cells.remove(cells.size() - 1);
+            cells.removeLast();
         }
         return new TextRow(line, cells, fields.size(), isComment);
     }

@@ -116,7 +116,7 @@ class CompactFormatTest
             builder.add(accepted(eventSeq, instrumentId, clientId));
             final List<CompactRow> rows = builder.take();
             rows.forEach((row) -> stored.put(row.key(), row));
-            if (rows.get(rows.size() - 1).windowSeq() == eventSeq)
+            if (rows.getLast().windowSeq() == eventSeq)
             {
                 final String wanted = "id-" + random.nextInt(400);
                 final RowSource counted = (partitions) ->

@@ -257,7 +257,7 @@ public final class ClusterRestorer
 
         private int follow()
         {
-            final Process last = pipeline.get(pipeline.size() - 1);
+            final Process last = pipeline.getLast();
             last.inputReader(UTF_8).lines().forEach((line) ->
             {
                 if (line.startsWith(PREPARED_TAG))

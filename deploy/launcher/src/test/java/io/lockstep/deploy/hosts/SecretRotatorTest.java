@@ -178,7 +178,7 @@ class SecretRotatorTest
             final Keys keys = keys();
             rotator.writeKeys();
             assertEquals(keys, keys());
-            assertTrue(keys.serve(rounds.get(rounds.size() - 1)) && rounds.get(rounds.size() - 1).serve(keys));
+            assertTrue(keys.serve(rounds.getLast()) && rounds.getLast().serve(keys));
             rounds.add(keys);
         }
         while (rotator.advance());

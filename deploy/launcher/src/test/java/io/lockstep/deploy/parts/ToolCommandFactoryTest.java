@@ -62,7 +62,7 @@ class ToolCommandFactoryTest
         assertEquals(exchangeCore + File.pathSeparator + library,
             command.get(command.indexOf("--exchange-core-classpath") + 1));
         assertFalse(command.get(command.indexOf("-cp") + 1).contains(exchangeCore.toString()));
-        assertEquals("sweep", command.get(command.size() - 1));
+        assertEquals("sweep", command.getLast());
     }
 
     @Test

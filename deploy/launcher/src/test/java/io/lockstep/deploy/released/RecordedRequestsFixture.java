@@ -175,7 +175,7 @@ abstract class RecordedRequestsFixture extends ReleasedExchangeFixture
         long nextId = 0;
         while (items.addAll(ask(step, "&" + parameter + '=' + nextId).list()))
         {
-            nextId = Json.number(Json.asObject(items.get(items.size() - 1)).get(idField)) + 1;
+            nextId = Json.number(Json.asObject(items.getLast()).get(idField)) + 1;
         }
         return items;
     }

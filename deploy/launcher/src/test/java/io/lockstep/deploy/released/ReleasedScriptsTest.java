@@ -191,7 +191,7 @@ class ReleasedScriptsTest
 
     private static Map<String, String> last(final List<Map<String, String>> messages)
     {
-        return messages.get(messages.size() - 1);
+        return messages.getLast();
     }
 
     private void sell(final String quantity) throws Exception

@@ -52,7 +52,7 @@ final class SandboxFixture implements AutoCloseable
             if (entry.endsWith(".jar") || entry.endsWith("/classes"))
             {
                 entries.add("lib/" + entries.size());
-                DirectoryTree.copy(Path.of(entry), root.resolve(entries.get(entries.size() - 1)));
+                DirectoryTree.copy(Path.of(entry), root.resolve(entries.getLast()));
             }
         }
         Files.write(Files.createDirectory(root.resolve("classpath")).resolve("launcher"), entries);

@@ -222,7 +222,7 @@ public final class CapacityBench implements IntSupplier
         print("  %s: %,d times placed, read and cancelled over HTTP; median %.1f ms, slowest %.0f ms; " +
             "heap needed %,.0f MB, used %,.0f MB, of %,.0f MB",
             phase, durationsNs.size(), durationsNs.get(durationsNs.size() / 2) / 1e6,
-            durationsNs.get(durationsNs.size() - 1) / 1e6, metric("lockstep_gateway_heap_needed_bytes") / (1 << 20),
+            durationsNs.getLast() / 1e6, metric("lockstep_gateway_heap_needed_bytes") / (1 << 20),
             metric("jvm_memory_used_bytes{area=\"heap\"}") / (1 << 20),
             metric("jvm_memory_max_bytes{area=\"heap\"}") / (1 << 20));
     }

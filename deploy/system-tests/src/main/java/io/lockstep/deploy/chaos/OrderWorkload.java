@@ -58,7 +58,7 @@ final class OrderWorkload implements Workload
     private CommandHistory history(final String prefix)
     {
         histories.add(new CommandHistory(prefix));
-        return histories.get(histories.size() - 1);
+        return histories.getLast();
     }
 
     @Override

@@ -64,7 +64,7 @@ record Scenario(
             }
             final List<String> lines = new ArrayList<>(journal.summary());
             lines.addAll(workload.summary());
-            final String result = lines.remove(lines.size() - 1);
+            final String result = lines.removeLast();
             lines.addAll(journal.unprovokedExits());
             lines.forEach(progress::say);
             progress.say(journal + ": " + result + ", unprovoked exits " + journal.unprovokedExits().size() +

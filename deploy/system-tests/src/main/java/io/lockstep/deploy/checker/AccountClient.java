@@ -159,7 +159,7 @@ final class AccountClient
         final long sentNs = System.nanoTime();
         (isAtHome ? transports.get(request.protocol()) : otherGateway).send(request, (verdicts, text) ->
         {
-            final ActionResult verdict = verdicts.get(verdicts.size() - 1);
+            final ActionResult verdict = verdicts.getLast();
             if (ActionResult.Outcome.NOT_SENT != verdict.outcome())
             {
                 history.add(new Attempt(request, sentNs, System.nanoTime(), verdicts, gateway), text);

@@ -26,7 +26,7 @@ final class FeedChecker
             index--;
         }
         final BookState lastChange = states.get(index);
-        final BookState last = seen.isEmpty() ? null : seen.get(seen.size() - 1);
+        final BookState last = seen.isEmpty() ? null : seen.getLast();
         return null != last && (last.timeNs() > lastChange.timeNs() || last.equals(lastChange));
     }
 
@@ -37,7 +37,7 @@ final class FeedChecker
         for (final BookState state : seen)
         {
             // Ignore later states, because an order may expire after the events were read.
-            if (state.timeNs() > states.get(states.size() - 1).timeNs())
+            if (state.timeNs() > states.getLast().timeNs())
             {
                 break;
             }

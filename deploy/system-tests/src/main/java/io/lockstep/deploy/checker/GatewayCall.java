@@ -140,7 +140,7 @@ record GatewayCall(String httpMethod, String path, String webSocketMethod, Map<S
     private static void list(final Action.PlaceList list, final Map<String, Object> into)
     {
         final List<OrderTerms> orders = list.orders();
-        final OrderTerms last = orders.get(orders.size() - 1);
+        final OrderTerms last = orders.getLast();
         final boolean isSale = Side.SELL == last.side();
         final List<String> prefixes = switch (list.type())
         {

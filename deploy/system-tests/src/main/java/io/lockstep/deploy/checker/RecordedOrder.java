@@ -62,7 +62,7 @@ final class RecordedOrder
 
     long closedSeq()
     {
-        return facts().isFinal() ? reports.entries.get(reports.entries.size() - 1).command().firstSeq : NEVER;
+        return facts().isFinal() ? reports.entries.getLast().command().firstSeq : NEVER;
     }
 
     List<Fill> fills()

@@ -129,7 +129,7 @@ final class RunCounters
         final List<Long> delaysNs = rejectionDelaysNs.stream().sorted().toList();
         return delaysNs.isEmpty() ? "revoked keys: none" : String.format(
             Locale.ROOT, "revoked keys: %d, rejected everywhere after %.1f ms at the median, %.1f ms at most",
-            delaysNs.size(), delaysNs.get(delaysNs.size() / 2) / 1e6, delaysNs.get(delaysNs.size() - 1) / 1e6);
+            delaysNs.size(), delaysNs.get(delaysNs.size() / 2) / 1e6, delaysNs.getLast() / 1e6);
     }
 
     private String list(final Enum<?>[] keys)

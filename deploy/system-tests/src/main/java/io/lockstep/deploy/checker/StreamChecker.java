@@ -70,7 +70,7 @@ final class StreamChecker
         {
             // Exclude the last event: the connection may have broken between two of its reports.
             fromSeq = stream.reports.get(0).eventSeq();
-            toSeq = stream.reports.get(stream.reports.size() - 1).eventSeq() - 1;
+            toSeq = stream.reports.getLast().eventSeq() - 1;
         }
         for (final ClaimedResult claim : applied)
         {
@@ -153,7 +153,7 @@ final class StreamChecker
 
     private static <T> void addIfOther(final List<T> list, final T element, final Function<T, Balance> value)
     {
-        if (list.isEmpty() || !value.apply(list.get(list.size() - 1)).equals(value.apply(element)))
+        if (list.isEmpty() || !value.apply(list.getLast()).equals(value.apply(element)))
         {
             list.add(element);
         }
@@ -205,7 +205,7 @@ final class StreamChecker
                 final List<Timeline.Entry<StreamRecording.Report>> reports = last.reports.entries;
                 if (covers(first.reports.entries.get(0).command()) &&
                     !received.contains(new StreamRecording.ListStatus(first.listId, false)) ||
-                    last.facts().isFinal() && covers(reports.get(reports.size() - 1).command()) &&
+                    last.facts().isFinal() && covers(reports.getLast().command()) &&
                     !received.contains(new StreamRecording.ListStatus(first.listId, true)))
                 {
                     add(Violation.Rule.MISSING_REPORT, "listStatus of list " + first.listId);

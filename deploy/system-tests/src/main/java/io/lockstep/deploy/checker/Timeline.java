@@ -23,7 +23,7 @@ final class Timeline<T>
 
     T last()
     {
-        return entries.get(entries.size() - 1).value();
+        return entries.getLast().value();
     }
 
     /** Returns the index of the value in force once this command is applied, or 0 if the timeline begins later. */

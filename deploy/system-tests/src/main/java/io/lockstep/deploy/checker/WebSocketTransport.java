@@ -205,7 +205,7 @@ final class WebSocketTransport implements Transport
                     GatewayResponseParser.record(event, stream);
                     if ("outboundAccountPosition".equals(event.get("e")) && !stream.updates.isEmpty())
                     {
-                        lastCompleteUpdate = stream.updates.get(stream.updates.size() - 1);
+                        lastCompleteUpdate = stream.updates.getLast();
                     }
                 }
             }

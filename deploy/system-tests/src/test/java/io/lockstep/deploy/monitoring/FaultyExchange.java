@@ -167,7 +167,7 @@ final class FaultyExchange implements AutoCloseable
         final int classpath = command.indexOf("-cp") + 1;
         command.set(classpath, wrong.classes + command.get(classpath));
         command.addAll(classpath - 1, wrong.options);
-        final Path configuration = Path.of(command.get(command.size() - 1));
+        final Path configuration = Path.of(command.getLast());
         exchange.supervisor().start(new ProcessSpec(
             name, command, usual.workingDirectory(), usual.log(), usual.endpoint(), usual.readiness(), 0,
             () ->

@@ -62,7 +62,7 @@ final class LiveOrders
         if (0 == order.lots)
         {
             byId.remove(orderId);
-            final LiveOrder last = list.remove(list.size() - 1);
+            final LiveOrder last = list.removeLast();
             if (last != order)
             {
                 list.set(order.index, last);

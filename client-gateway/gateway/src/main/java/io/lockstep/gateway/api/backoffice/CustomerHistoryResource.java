@@ -101,7 +101,7 @@ public final class CustomerHistoryResource
         {
             return Set.of();
         }
-        final OrderView last = cancelled.get(cancelled.size() - 1);
+        final OrderView last = cancelled.getLast();
         // Round down, because rows stored by an earlier release have only millisecond precision.
         final long startNs = MILLISECONDS.toNanos(NANOSECONDS.toMillis(cancelled.get(0).updateTimeNs()));
         final TrailScanner.Found<AuditEntry> found = new TrailScanner(lookup).audit(

@@ -105,7 +105,7 @@ public final class TransparencyResource
     {
         final String published = text(Instant.EPOCH.plus(epochMicros.getAsLong(), ChronoUnit.MICROS));
         final JsonWriter json = begin()
-            .field("last_ts", trades.isEmpty() ? null : text(trades.get(trades.size() - 1).timeNs()))
+            .field("last_ts", trades.isEmpty() ? null : text(trades.getLast().timeNs()))
             .field("count", trades.size()).beginArray("trades");
         for (final TradeView trade : trades)
         {

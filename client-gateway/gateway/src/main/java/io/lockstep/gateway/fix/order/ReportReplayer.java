@@ -121,7 +121,7 @@ final class ReportReplayer
             .filter((report) -> CloseReason.REPLACED != report.order().closeReason())
             .<Supplier<FixWriter>>map(
                 (report) -> () -> queue.encode(new Report.OfOrder(report, shared.port.referenceData()))).toList();
-        final ChangeReport last = page.isEmpty() ? null : page.get(page.size() - 1);
+        final ChangeReport last = page.isEmpty() ? null : page.getLast();
         sentEventSeq = null == last ? sentEventSeq : last.eventSeq();
         queue.replay(messages, null == last || last.eventSeq() > seamEventSeq ?
             () -> queue.release(seamEventSeq) :

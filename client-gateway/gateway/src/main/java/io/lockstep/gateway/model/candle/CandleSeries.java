@@ -61,7 +61,7 @@ final class CandleSeries
     boolean add(final long timeMs, final TradeView trade)
     {
         final long beginMs = timeMs - Math.floorMod(timeMs, lengthMs);
-        final CandleAccumulator last = candles.isEmpty() ? null : candles.get(candles.size() - 1);
+        final CandleAccumulator last = candles.isEmpty() ? null : candles.getLast();
         if (null != last && beginMs <= last.beginMs)
         {
             last.add(trade);

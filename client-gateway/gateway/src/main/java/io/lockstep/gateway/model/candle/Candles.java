@@ -66,7 +66,7 @@ public final class Candles
     {
         if (null == past && null != instrument)
         {
-            final long firstPrice = lengths.get(lengths.size() - 1).firstPrice();
+            final long firstPrice = lengths.getLast().firstPrice();
             past = 0 == firstPrice ? null : new SyntheticPast(pastSeed, instrument, firstTradeMs, firstPrice);
         }
         return past;

@@ -226,7 +226,7 @@ class OrderListRoutesTest
         assertEquals("CANCELED", cancelled.at("/orderReports/0/status").asText());
         assertEquals("CANCELED", cancelled.at("/orderReports/1/status").asText());
         assertEquals(
-            new CancelOrderList(ALICE, 1, 10, null, null), http.cluster.commands.get(http.cluster.commands.size() - 1));
+            new CancelOrderList(ALICE, 1, 10, null, null), http.cluster.commands.getLast());
         assertEquals("[]", ok(http.signed("GET", "/api/v3/openOrderList", "", http.alice)).toString());
         assertEquals("[]", ok(
             http.signed("GET", "/api/v3/allOrderList", "fromId=11", http.alice)).toString());

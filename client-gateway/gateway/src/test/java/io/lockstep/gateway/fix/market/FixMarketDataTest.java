@@ -93,7 +93,7 @@ class FixMarketDataTest
             final List<String> expected = new ArrayList<>();
             new ObjectMapper().readTree(exchange.get("/api/v3/trades?symbol=BTCUSDT&limit=1000")).forEach((trade) ->
                 expected.add(trade.get("id") + " " + trade.get("price").asText() + ' ' + trade.get("qty").asText()));
-            while (!trades.trades.contains(expected.get(expected.size() - 1)))
+            while (!trades.trades.contains(expected.getLast()))
             {
                 apply(client.next());
             }

@@ -106,7 +106,7 @@ class TradeWindowTest
                 openMs, closeMs, 0, -1, -1, previous, 0, 0, 0, 0, BigInteger.ZERO, BigInteger.ZERO);
         }
         final TradeView first = traded.get(0);
-        final TradeView last = traded.get(traded.size() - 1);
+        final TradeView last = traded.getLast();
         return new TradeSummary(
             openMs, closeMs, traded.size(), first.tradeId(), last.tradeId(), previous, first.price(),
             traded.stream().mapToLong(TradeView::price).max().orElseThrow(),

@@ -99,7 +99,7 @@ class CdsArchivesTest
             "#!/bin/sh\nfor last; do :; done\necho half > \"${last#*=}\"\nexec sleep 600\n");
         assertTrue(java.toFile().setExecutable(true));
         final List<String> options = archives.options("tool", java, List.of(jar), true);
-        Files.createFile(Path.of(options.get(options.size() - 1).replaceFirst(".*?=", "")));
+        Files.createFile(Path.of(options.getLast().replaceFirst(".*?=", "")));
         final List<ProcessHandle> before = ProcessHandle.current().children().toList();
 
         keep(500);

@@ -134,7 +134,7 @@ final class ClockFaultExecutor
         {
             throw new ViolationException(ex.getMessage() + "; cluster time is " + times + " at " + Instant.now());
         }
-        final Instant last = times.get(times.size() - 1);
+        final Instant last = times.getLast();
         if (!last.isAfter(times.get(0)) || Duration.between(last, Instant.now()).abs().compareTo(NEAR) > 0)
         {
             throw new ViolationException("cluster time stands still or is wrong: " + times + " at " + Instant.now());

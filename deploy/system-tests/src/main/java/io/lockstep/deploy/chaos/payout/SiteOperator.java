@@ -65,7 +65,7 @@ public final class SiteOperator implements AutoCloseable
 
     Instance current()
     {
-        return sites.get(sites.size() - 1);
+        return sites.getLast();
     }
 
     boolean hasStores()

@@ -226,7 +226,7 @@ public final class ChangeRunner
         final List<String> lines = output(options);
         requireLine(lines, DONE);
         progress.say(String.format(Locale.ROOT, "cluster apply for %s took %.0f s: %s",
-            what, (progress.elapsedMs() - beginMs) / 1e3, lines.get(lines.size() - 1)));
+            what, (progress.elapsedMs() - beginMs) / 1e3, lines.getLast()));
         return lines;
     }
 
