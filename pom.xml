@@ -36,7 +36,8 @@
 
     <!-- The field's own parts -->
     <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.7.2</agrona.version>
+    <!-- The release that this Aeron is built with. With 2.7.2, a client that is closed from its error handler can hang. -->
+    <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
