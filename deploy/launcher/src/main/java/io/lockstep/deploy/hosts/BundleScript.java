@@ -33,6 +33,19 @@ final class BundleScript
           esac
         fi
         """;
+    /** Defines the function with which the package's {@code preinst} looks for Java. */
+    static final String HAS_JAVA = """
+        has_java() {
+          for java in "${DPKG_ROOT:-}"/usr/local/bin/java "${DPKG_ROOT:-}"/usr/bin/java \\
+            "${DPKG_ROOT:-}"/usr/lib/jvm/*/bin/java; do
+            feature=$("$java" -XshowSettings:properties -version 2>&1 |
+              sed -n 's/^ *java.specification.version = \\([0-9]*\\).*/\\1/p')
+            [ "${feature:-0}" -lt 25 ] || return 0
+          done
+          return 1
+        }
+        """;
+    static final String NEEDS_JAVA = "Java 25 or newer; install one in /usr/lib/jvm";
     private static final String SUM = "sum=";
     /** Two builds may have one version, so the checksum says whether this package is installed. */
     private static final String INSTALL = """
@@ -112,7 +125,9 @@ final class BundleScript
         final boolean isUnguarded = deb.release().isBefore(Release.FIRST_GUARDED);
         final String guard = GUARD.formatted(
             Release.FIRST_GUARDED.version(), isUnguarded ? "guard=true" : GUARD_OF_PACKAGE, deb.release().version());
-        return INSTALL.formatted(deb.sum(), Files.size(deb.file()), guard) +
+        final String javaCheck = deb.release().needsJava25() ?
+            HAS_JAVA.indent(2) + "  has_java || fail \"this host needs " + NEEDS_JAVA + "\"\n" : "";
+        return INSTALL.formatted(deb.sum(), Files.size(deb.file()), javaCheck + guard) +
             (hasTunnel ? "command -v wg-quick > /dev/null || get wireguard-tools\n" : "") +
             (isUnguarded ? DROP_FORCE : "");
     }

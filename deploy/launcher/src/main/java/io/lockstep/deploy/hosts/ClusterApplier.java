@@ -130,6 +130,11 @@ public final class ClusterApplier
         {
             rotator.requireReadableOn(bundle.host(), survey.release());
         }
+        if (null != deb && deb.release().needsJava25() && !deb.sum().equals(survey.packageSum()) && !survey.hasJava25())
+        {
+            throw new CommandFailure(
+                "no host was changed, because " + bundle.host() + " needs " + BundleScript.NEEDS_JAVA);
+        }
         ListenerCertificates.requireUsable(bundle, (path) -> HostState.differs(path, bundle, survey));
         return HostState.of(bundle, deb, survey);
     }

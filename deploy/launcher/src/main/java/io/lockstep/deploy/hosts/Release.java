@@ -25,6 +25,7 @@ public record Release(String version)
     static final Release FIRST_WITH_BUNDLES = new Release("0.7.0");
     /** The first release whose {@code cluster join} checks the quorum and the feature level. */
     static final Release FIRST_GUARDED = new Release("0.8.0");
+    private static final Release FIRST_ON_JAVA_25 = new Release("0.8.0");
 
     /** The first release whose servers know a feature level, by level. */
     private static final List<String> BY_LEVEL =
@@ -41,6 +42,12 @@ public record Release(String version)
     boolean isBefore(final Release other)
     {
         return !version.isEmpty() && !other.version.isEmpty() && Arrays.compare(numbers(), other.numbers()) < 0;
+    }
+
+    /** Such a package does not depend on Java, so apt does not install it. */
+    boolean needsJava25()
+    {
+        return !isBefore(FIRST_ON_JAVA_25);
     }
 
     private int[] numbers()

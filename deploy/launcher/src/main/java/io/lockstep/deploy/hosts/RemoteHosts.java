@@ -17,7 +17,7 @@ interface RemoteHosts
      */
     record Survey(
         String mark, Release release, String packageSum, Map<String, String> sums, Map<String, String> texts,
-        Set<Role> running)
+        Set<Role> running, boolean hasJava25)
     {
     }
 

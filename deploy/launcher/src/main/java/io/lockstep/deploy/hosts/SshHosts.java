@@ -42,6 +42,7 @@ final class SshHosts implements RemoteHosts
         say mark - "$(cat %s 2> /dev/null)"
         say package - "$([ ! -x /usr/bin/lockstep ] || cat /etc/lockstep/package.sha256 2> /dev/null)"
         say version - "$([ ! -x /usr/bin/lockstep ] || dpkg-query -W lockstep | cut -f 2)"
+        ! has_java || say java - yes
         for file in %s; do [ ! -f $file ] || say sum $file "$(sha256sum < $file | cut -c 1-64)"; done
         for file in %s; do [ ! -f $file ] || say text $file "$(base64 -w 0 < $file)"; done
         for role in %s; do ! systemctl is-active -q lockstep-$role || say running $role -; done
@@ -91,7 +92,7 @@ final class SshHosts implements RemoteHosts
     public Survey survey(final Bundle bundle)
     {
         final String host = bundle.host();
-        final List<String> lines = require(host, SURVEY.formatted(TAG, MARK_FILE,
+        final List<String> lines = require(host, BundleScript.HAS_JAVA + SURVEY.formatted(TAG, MARK_FILE,
             String.join(" ", bundle.files().keySet()),
             Stream.concat(Stream.of(HostFiles.DESCRIPTION), bundle.roles().stream().map(Role::settingsFile))
                 .collect(Collectors.joining(" ")),
@@ -121,8 +122,8 @@ final class SshHosts implements RemoteHosts
             throw new CommandFailure("ssh " + host + " reaches a machine that does not have the address " + address +
                 "; correct the description, or the configuration of ssh");
         }
-        return new Survey(
-            facts.get("mark"), new Release(facts.get("version")), facts.get("package"), sums, texts, running);
+        return new Survey(facts.get("mark"), new Release(facts.get("version")), facts.get("package"), sums, texts,
+            running, facts.containsKey("java"));
     }
 
     @Override

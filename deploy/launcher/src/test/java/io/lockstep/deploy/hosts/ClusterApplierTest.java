@@ -37,6 +37,7 @@ class ClusterApplierTest
     private final Map<String, String> packageSums = new HashMap<>();
     private final Map<String, String> marks = new HashMap<>();
     private final Set<String> down = new HashSet<>();
+    private final Set<String> withoutJava25 = new HashSet<>();
     private final List<String> actions = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final Map<String, String> tunnels = new HashMap<>();
@@ -65,7 +66,7 @@ class ClusterApplierTest
             }
             return new Survey(marks.getOrDefault(bundle.host(), ""), new Release(release),
                 packageSums.getOrDefault(bundle.host(), ""), sums, texts,
-                null == had ? Set.of() : Set.copyOf(had.roles()));
+                null == had ? Set.of() : Set.copyOf(had.roles()), !withoutJava25.contains(bundle.host()));
         }
 
         @Override
@@ -206,6 +207,17 @@ class ClusterApplierTest
 
         assertEquals(List.of(), actions);
         assertTrue(apply(null, Mode.HELD).startsWith("n0:held n1:held"));
+    }
+
+    @Test
+    void shouldChangeNoHostWhileOneLacksTheJavaOfThePackage() throws IOException
+    {
+        withoutJava25.add("g2");
+
+        assertRefused("g2 needs Java 25", TestClusters.deb(dir, "0.8.0"));
+
+        assertEquals(List.of(), actions);
+        assertEquals("s f g1 g2 b n1 n2 move n0", apply(TestClusters.deb(dir, "0.7.0"), Mode.APPLY));
     }
 
     @Test

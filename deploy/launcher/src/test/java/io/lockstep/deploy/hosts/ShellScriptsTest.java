@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,36 @@ class ShellScriptsTest
 {
     @TempDir
     private Path dir;
+
+    @BeforeEach
+    void installJava() throws IOException
+    {
+        stub("java", "echo '    java.specification.version = 25' >&2");
+        Files.createSymbolicLink(dir.resolve("usr"), dir);
+    }
+
+    @Test
+    void shouldInstallNoPackageWithoutItsJava() throws Exception
+    {
+        final String bundle = TestClusters.directory(dir).bundle("n0").toString();
+        stub("id", "echo 0");
+        stub("ip", "exit 127");
+        stub("apt-get", "echo installing; exit 1");
+        stub("java", "echo '    java.specification.version = 24' >&2");
+
+        TestClusters.directory(dir).init(TestClusters.full().debianPackage(TestClusters.deb(dir, "0.8.0")));
+        assertEquals("lockstep: this host needs Java 25 or newer; install one in /usr/lib/jvm\n", run("sh", bundle));
+
+        TestClusters.directory(dir).init(TestClusters.full().debianPackage(TestClusters.deb(dir, "0.7.0")));
+        assertTrue(run("sh", bundle).contains("installing"));
+    }
+
+    @Test
+    void shouldLookForJavaAsThePackageDoes() throws IOException
+    {
+        final String preinst = Files.readString(Path.of("../package/installers/src/deb/control/preinst"));
+        assertTrue(preinst.contains(BundleScript.HAS_JAVA), preinst);
+    }
 
     @Test
     void shouldInstallNoPackageOnAnotherHost() throws Exception
@@ -96,6 +127,7 @@ class ShellScriptsTest
     {
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("PATH", dir.resolve("bin") + ":" + System.getenv("PATH"));
+        builder.environment().put("DPKG_ROOT", dir.toString());
         final Process process = builder.start();
         final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         process.waitFor();

@@ -158,7 +158,7 @@ class DebCheck
         final String error = process.errorReader().readAllAsString();
 
         assertEquals(exitCode, process.waitFor(), error);
-        assertEquals(0 != exitCode, error.contains("needs Java 25 or newer"), error);
+        assertEquals(0 != exitCode || "install".equals(action), error.contains("needs Java 25 or newer"), error);
     }
 
     /** The gateway's keys are put there before it first starts. */
