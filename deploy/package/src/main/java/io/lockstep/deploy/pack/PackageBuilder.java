@@ -71,7 +71,7 @@ public final class PackageBuilder
         }
         folder.addTree(root.resolve("deploy").resolve("package").resolve("src").resolve("dist"), "");
         folder.addTree(root.resolve("deploy").resolve("monitoring"), "monitoring/");
-        folder.addTree(root.resolve("client-gateway/example/src/main/java/com/example"), "example/");
+        folder.addTree(root.resolve("client-gateway/example/src/main/java/com/example"), "example/com/example/");
         ManualWriter.write(root, folder.root());
         final Collection<Library> libraries = folder.jars().entrySet().stream()
             .map((jar) -> poms.describe(jar.getKey(), jar.getValue())).toList();

@@ -120,9 +120,22 @@ class PackageCheck
         final Stream<String> options = Stream.of("-proc:none", "-cp", jars, "-d", "target/example-classes");
         final Stream<String> sources = files("example").stream().map((file) -> unpacked.resolve(file).toString());
 
-        assertTrue(files("example").contains("example/MarketBuy.java"));
+        assertFalse(files("example").isEmpty());
         assertEquals(0, ToolProvider.findFirst("javac").orElseThrow()
             .run(System.out, System.err, Stream.concat(options, sources).toArray(String[]::new)));
+    }
+
+    /** Java's source launcher rejects a file whose folders do not match its package. */
+    @Test
+    void shouldStartAnExampleFromItsSource() throws Exception
+    {
+        final String source =
+            files("example").stream().filter((file) -> file.endsWith("/MarketBuy.java")).findAny().orElseThrow();
+
+        final String output = run(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp", unpacked.resolve("lib") + "/*", unpacked.resolve(source).toString());
+
+        assertTrue(output.contains("at com.example.MarketBuy.main("), output);
     }
 
     private Set<String> files(final String folder) throws IOException
