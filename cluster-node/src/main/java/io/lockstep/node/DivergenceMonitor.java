@@ -3,6 +3,7 @@ package io.lockstep.node;
 import io.lockstep.node.PeerChainReader.Chain;
 import io.lockstep.node.PeerChainReader.Checkpoints;
 import io.lockstep.node.PeerChainReader.Contact;
+import io.lockstep.node.PeerChainReader.Reading;
 import io.lockstep.service.status.ServiceStatus;
 import io.lockstep.util.StoppableLoop;
 import io.lockstep.util.Threads;
@@ -76,8 +77,7 @@ final class DivergenceMonitor extends StoppableLoop
         }
     }
 
-    /** @param chain null unless the periodic comparison was due. */
-    private record Answer(Peer peer, boolean wasPending, Checkpoints checkpoints, Chain chain)
+    private record Answer(Peer peer, boolean wasPending, Reading reading)
     {
     }
 
@@ -184,8 +184,9 @@ final class DivergenceMonitor extends StoppableLoop
         final boolean needsChain = peer.isDue;
         peer.isDue = false;
         peer.isAsked = true;
-        answers.submit(() -> new Answer(peer, isPending, peer.reader.checkpointsUpTo(status.logPosition()),
-            needsChain ? peer.reader.chainAfter(agreedEventSeq) : null));
+        answers.submit(() -> new Answer(peer, isPending, needsChain ?
+            peer.reader.checkpointsAndChain(status.logPosition(), agreedEventSeq) :
+            peer.reader.checkpointsUpTo(status.logPosition())));
     }
 
     private void takeAnswers(final CompletionService<Answer> answers, final long durationNs)
@@ -206,10 +207,10 @@ final class DivergenceMonitor extends StoppableLoop
         final Peer peer = answer.peer();
         peer.isAsked = false;
         peer.wasAskedSinceJoin |= answer.wasPending();
-        onCheckpoints(peer.nodeId, answer.checkpoints());
-        if (null != answer.chain())
+        onCheckpoints(peer.nodeId, answer.reading().checkpoints());
+        if (null != answer.reading().chain())
         {
-            onChain(peer.nodeId, answer.chain());
+            onChain(peer.nodeId, answer.reading().chain());
         }
     }
 

@@ -20,10 +20,13 @@ import io.lockstep.service.status.ServiceStatus;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import static io.lockstep.net.StatusServer.TEXT;
 import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
@@ -32,6 +35,8 @@ import static java.net.HttpURLConnection.HTTP_OK;
 /** A node's status server: {@code /status}, {@code /metrics} and the pages for peers. */
 final class NodeStatusPages implements AutoCloseable
 {
+    private static final Pattern CHECKPOINTS_QUERY = Pattern.compile("upto=(\\d{1,18})(?:&after=(\\d{1,18}))?");
+
     private final int nodeId;
     private final Path dataDir;
     private final ServiceStatus status;
@@ -127,22 +132,30 @@ final class NodeStatusPages implements AutoCloseable
             return;
         }
         final long after = Long.parseLong(query.substring(query.indexOf('=') + 1));
-        StatusServer.respond(exchange, HTTP_OK, TEXT,
-            status.logPosition() + "\n" + PeerHttpClient.text(status.chainMarks().after(after)));
+        StatusServer.respond(exchange, HTTP_OK, TEXT, chainText(after));
     }
 
+    private String chainText(final long afterEventSeq)
+    {
+        return status.logPosition() + "\n" + PeerHttpClient.text(status.chainMarks().after(afterEventSeq));
+    }
+
+    /** With {@code after}, the text of {@code /chain} follows, which saves the peer a request in each poll. */
     private void onCheckpoints(final HttpExchange exchange) throws IOException
     {
-        final String query = exchange.getRequestURI().getQuery();
-        if (null == query || !query.matches("upto=\\d{1,18}"))
+        final Matcher query =
+            CHECKPOINTS_QUERY.matcher(Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""));
+        if (!query.matches())
         {
-            StatusServer.respond(exchange, HTTP_BAD_REQUEST, TEXT, "upto: must be a log position\n");
+            StatusServer.respond(exchange, HTTP_BAD_REQUEST, TEXT,
+                "upto: must be a log position, and after an event sequence number\n");
             return;
         }
 
-        final long upTo = Long.parseLong(query.substring(query.indexOf('=') + 1));
-        StatusServer.respond(
-            exchange, HTTP_OK, TEXT, PeerHttpClient.text(status.tickMarks().upTo(upTo, ChainQuorum.PAGE_SIZE)));
+        final String checkpoints =
+            PeerHttpClient.text(status.tickMarks().upTo(Long.parseLong(query.group(1)), ChainQuorum.PAGE_SIZE));
+        StatusServer.respond(exchange, HTTP_OK, TEXT, null == query.group(2) ?
+            checkpoints : checkpoints + PeerChainReader.CHAIN_HEADING + chainText(Long.parseLong(query.group(2))));
     }
 
     private void onProbe(final HttpExchange exchange) throws IOException

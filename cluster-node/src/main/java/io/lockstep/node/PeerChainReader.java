@@ -9,6 +9,9 @@ import java.util.Map;
 /** Reads one peer's chain hashes from its status port. A call blocks while the peer is silent. One call at a time. */
 final class PeerChainReader
 {
+    /** Separates the checkpoints from the chain in one page. */
+    static final String CHAIN_HEADING = "chain\n";
+
     private final NodeConfiguration configuration;
     private final NodeConfiguration.Member member;
     private final int nodeId;
@@ -37,6 +40,11 @@ final class PeerChainReader
     {
     }
 
+    /** @param chain null if it was not requested. */
+    record Reading(Checkpoints checkpoints, Chain chain)
+    {
+    }
+
     PeerChainReader(final NodeConfiguration configuration, final int nodeId)
     {
         this.configuration = configuration;
@@ -44,12 +52,33 @@ final class PeerChainReader
         this.nodeId = nodeId;
     }
 
-    Checkpoints checkpointsUpTo(final long logPosition)
+    Reading checkpointsUpTo(final long logPosition)
+    {
+        return read(ChainQuorum.PAGE + "?upto=" + logPosition);
+    }
+
+    /** Also reads the chain hashes after an event. */
+    Reading checkpointsAndChain(final long logPosition, final long eventSeq)
+    {
+        final Reading reading = read(ChainQuorum.PAGE + "?upto=" + logPosition + "&after=" + eventSeq);
+        if (null != reading.chain())
+        {
+            return reading;
+        }
+
+        // Every release serves this page.
+        final boolean isSilent = Contact.NONE == reading.checkpoints().contact();
+        final String text = isSilent ? "" : PeerHttpClient.get(member, "/chain?after=" + eventSeq);
+        return new Reading(reading.checkpoints(), chainOf(text));
+    }
+
+    private Reading read(final String path)
     {
         try
         {
-            final String page = PeerHttpClient.require(member, ChainQuorum.PAGE + "?upto=" + logPosition);
-            return new Checkpoints(Contact.ANSWERED, PeerHttpClient.numbers(page));
+            final String[] parts = PeerHttpClient.require(member, path).split(CHAIN_HEADING, 2);
+            return new Reading(new Checkpoints(Contact.ANSWERED, PeerHttpClient.numbers(parts[0])),
+                2 == parts.length ? chainOf(parts[1]) : null);
         }
         catch (final FileNotFoundException ex)
         {
@@ -57,18 +86,17 @@ final class PeerChainReader
             // a status.
             final NodeStatus peer = PeerHttpClient.status(member);
             final boolean isOlder = peer.hasAnswered() && !peer.servesCheckpoints();
-            return new Checkpoints(isOlder ? Contact.INCOMPARABLE : Contact.ANSWERED, Map.of());
+            return new Reading(new Checkpoints(isOlder ? Contact.INCOMPARABLE : Contact.ANSWERED, Map.of()), null);
         }
         catch (final IOException ex)
         {
             NodeLog.LOG.debug("no checkpoints from node {}", nodeId, ex);
-            return new Checkpoints(Contact.NONE, Map.of());
+            return new Reading(new Checkpoints(Contact.NONE, Map.of()), null);
         }
     }
 
-    Chain chainAfter(final long eventSeq)
+    private Chain chainOf(final String text)
     {
-        final String text = PeerHttpClient.get(member, "/chain?after=" + eventSeq);
         if (text.isEmpty())
         {
             hasSameHistory = false;

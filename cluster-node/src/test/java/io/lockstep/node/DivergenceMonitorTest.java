@@ -10,13 +10,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -107,6 +110,37 @@ class DivergenceMonitorTest
                     return watch.isConfirmed();
                 });
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, ANSWERED, /checkpoints?upto=4096&after=5",
+        "false, INCOMPARABLE, /chain?after=5"})
+    void shouldReadAPeersChainWithOneRequest(
+        final boolean servesCheckpoints, final PeerChainReader.Contact contact, final String request)
+    {
+        final List<String> requests = new CopyOnWriteArrayList<>();
+        final String chain = "8192\n1024 9\n";
+        try (StatusServer peer =
+            new StatusServer("127.0.0.1", TestPorts.findBase() + HTTP_OFFSET, StatusServer.TEXT, () -> ""))
+        {
+            peer.page("/status", StatusServer.JSON, () -> "{\"nodeId\":1,\"role\":\"FOLLOWER\"}")
+                .handle(servesCheckpoints ? ChainQuorum.PAGE : "/chain", (exchange) ->
+                {
+                    requests.add(exchange.getRequestURI().toString());
+                    StatusServer.respond(exchange, HttpURLConnection.HTTP_OK, StatusServer.TEXT,
+                        servesCheckpoints ? "4096 7\n" + PeerChainReader.CHAIN_HEADING + chain : chain);
+                }).start();
+
+            final PeerChainReader.Reading reading =
+                new PeerChainReader(configuration(peer.port() - HTTP_OFFSET, 20_200), 1).checkpointsAndChain(4096, 5);
+
+            assertEquals(List.of(request), requests);
+            assertEquals(contact, reading.checkpoints().contact());
+            assertEquals(servesCheckpoints ? Map.of(4096L, 7L) : Map.of(), reading.checkpoints().hashes());
+            assertEquals(8192, reading.chain().logPosition());
+            assertEquals(Map.of(1024L, 9L), reading.chain().hashes());
         }
     }
 

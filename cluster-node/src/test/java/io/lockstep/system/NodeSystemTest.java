@@ -6,6 +6,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.exceptions.AeronException;
 import io.lockstep.core.ExchangeEvents;
+import io.lockstep.node.PeerHttpClient;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.sbe.client.BalanceReportDecoder;
 import io.lockstep.sbe.client.ExecutionReportDecoder;
@@ -130,6 +131,8 @@ class NodeSystemTest
         assertTrue(status.contains("\"eventSeq\":" + cluster.node(0).status().eventSeq() + ","), status);
         assertTrue(status.contains("\"snapshotLogPosition\":-1,\"snapshotAgeSeconds\":-1,"), status);
         assertTrue(status.contains("\"errors\":0}"), status);
+        final String hashes = PeerHttpClient.get(cluster.node(0).configuration().self(), "/checkpoints?upto=0&after=0");
+        assertTrue(hashes.matches("chain\n[1-9]\\d*\n"), hashes);
     }
 
     @Test
