@@ -34,7 +34,8 @@ final class LogBufferBudget
     /** A buffer up to this size is never evicted, because that would gain nothing. A logon needs less than this. */
     static final long NEGLIGIBLE_BYTES = 32 * 1024;
 
-    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MIN_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CHECK_INTERVAL_BYTES = 4L << 20;
     private static final int EIGHTHS = 8;
     private static final Comparator<BudgetedLog> EVICTION_ORDER = Comparator.comparing(BudgetedLog::isSmall)
@@ -52,6 +53,7 @@ final class LogBufferBudget
     private volatile long runAheadBytes;
     private long snapshotBytes;
     private long checkedNs;
+    private long checkIntervalNs = MIN_CHECK_INTERVAL_NS;
     private long uncheckedBytes;
 
     /** In the order of eviction. */
@@ -89,6 +91,7 @@ final class LogBufferBudget
 
     BudgetedLog add(final BudgetedLog log)
     {
+        checkIntervalNs = MIN_CHECK_INTERVAL_NS;
         logs.add(log);
         logById.put(log.id(), log);
         return log;
@@ -144,7 +147,7 @@ final class LogBufferBudget
     void poll(final long nowNs, final long consumedBytes)
     {
         uncheckedBytes += consumedBytes;
-        if (uncheckedBytes >= CHECK_INTERVAL_BYTES || Math.abs(nowNs - checkedNs) >= CHECK_INTERVAL_NS)
+        if (uncheckedBytes >= CHECK_INTERVAL_BYTES || Math.abs(nowNs - checkedNs) >= checkIntervalNs)
         {
             checkedNs = nowNs;
             uncheckedBytes = 0;
@@ -201,6 +204,18 @@ final class LogBufferBudget
             victim.evict(shortage(availableBytes(victim), neededBytes(victim, keptBytes)));
             returningBytes += victim.usedBytes();
         }
+        checkIntervalNs = checkIntervalNs(freeBytes - owedBytes - aheadBytes - keptBytes);
+    }
+
+    /**
+     * A check costs a system call on the log's path, so it is rarer while memory is plentiful. Each further interval
+     * needs a surplus of a whole reserve, which no sender fills in that time.
+     */
+    private static long checkIntervalNs(final long surplusBytes)
+    {
+        final long intervalCount =
+            Math.clamp(surplusBytes / RESERVE_BYTES, 1, MAX_CHECK_INTERVAL_NS / MIN_CHECK_INTERVAL_NS);
+        return intervalCount * MIN_CHECK_INTERVAL_NS;
     }
 
     /**

@@ -6,6 +6,8 @@ import io.lockstep.aeronpatch.LogBufferBudget.Priority;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -123,6 +125,25 @@ class LogBufferBudgetTest
         setFree(57);
 
         assertEquals(List.of(replay), evicted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"962, false, 100", "400, false, 50", "200, false, 10", "60, false, 10", "962, true, 10"})
+    void shouldCheckMoreOftenAsMemoryGetsScarce(final int freeMib, final boolean addsBuffer, final int intervalMs)
+    {
+        setFree(freeMib);
+        if (addsBuffer)
+        {
+            budget.remove(events);
+            budget.add(events);
+        }
+        freeBytes = 0;
+
+        budget.poll(nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs) - 1, 0);
+        assertNull(budget.lack(Priority.CLIENT));
+
+        budget.poll(nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs), 0);
+        assertNotNull(budget.lack(Priority.CLIENT));
     }
 
     private void wrapOwnStreams()
