@@ -136,7 +136,8 @@ public final class Scrubber extends StoppableLoop
             status.damagedFiles().forEach(this::suspect);
         }
 
-        if (Files.deleteIfExists(dataDir.resolve(TRIGGER)))
+        final Path trigger = dataDir.resolve(TRIGGER);
+        if (Files.exists(trigger) && Files.deleteIfExists(trigger))
         {
             restart(recovery);
             restart(events);

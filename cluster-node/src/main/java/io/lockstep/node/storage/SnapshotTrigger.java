@@ -34,7 +34,8 @@ public final class SnapshotTrigger
     {
         try
         {
-            return Files.deleteIfExists(file);
+            // A failed deletion costs an exception inside the JDK, and this is polled.
+            return Files.exists(file) && Files.deleteIfExists(file);
         }
         catch (final IOException ex)
         {
