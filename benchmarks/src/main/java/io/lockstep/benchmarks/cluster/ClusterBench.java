@@ -76,7 +76,7 @@ public final class ClusterBench implements Callable<Integer>
 
     @Option(names = "--warm-up", paramLabel = "S",
         description = "Seconds of warm-up for each cluster. Without this option it goes on until the compilers " +
-            "rest, for at most 90 s (default: 15).")
+            "rest, for at most " + MAX_WARM_UP_S + " s (default: " + WARM_UP_S + ").")
     private Long warmUpS;
 
     @Option(names = "--duration", defaultValue = "5", paramLabel = "S",
