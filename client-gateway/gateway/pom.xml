@@ -25,6 +25,7 @@
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix44</artifactId></dependency>
     <!-- A test listens while nodes and gateways come and go. -->
+    <dependency><groupId>io.lockstep</groupId><artifactId>tools</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>cluster-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

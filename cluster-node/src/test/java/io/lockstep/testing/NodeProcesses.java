@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,10 @@ public final class NodeProcesses implements AutoCloseable
     private final Map<Integer, Integer> httpPorts = new HashMap<>();
     private final Path dir;
     private final List<String> wrapper;
+    private List<String> jvmOptions = List.of(
+        "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
+        "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
+        "-XX:+UseSerialGC", "-Xmx256m");
 
     /** @param dir receives the configurations and the logs. */
     public NodeProcesses(final Path dir)
@@ -44,6 +49,13 @@ public final class NodeProcesses implements AutoCloseable
     {
         this.wrapper = wrapper;
         this.dir = dir;
+    }
+
+    /** Replaces all JVM options of the nodes that are started from now on. */
+    public NodeProcesses jvmOptions(final List<String> options)
+    {
+        jvmOptions = options;
+        return this;
     }
 
     /** The product's classes come from these jars or folders, and those of its libraries from today's class path. */
@@ -69,11 +81,11 @@ public final class NodeProcesses implements AutoCloseable
         {
             properties.store(writer, null);
         }
-        final Process node = new ProcessBuilder(Stream.concat(wrapper.stream(), Stream.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-            "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-            "-XX:+UseSerialGC", "-Xmx256m", "-cp", classPath, ExchangeNode.class.getName(), file.toString())).toList())
+        final List<String> command = new ArrayList<>(wrapper);
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-cp", classPath, ExchangeNode.class.getName(), file.toString()));
+        final Process node = new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(dir.resolve("node" + nodeId + ".log").toFile())).start();
         nodes.put(nodeId, node);

@@ -8,6 +8,9 @@ import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import io.lockstep.tools.roles.JvmDescription;
+import io.lockstep.tools.roles.ProcessRole;
+import io.lockstep.tools.roles.RoleDescription;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -21,12 +24,17 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Three node processes with the defaults of 0.8, one gateway, and firms that each have an account and a key. */
+/**
+ * Three node processes with the JVM options and settings of an installation, one gateway, and firms that each have an
+ * account and a key.
+ */
 final class ProcessExchange implements AutoCloseable
 {
     static final int NODES = 3;
     static final long FIRST_FIRM = 2_000;
+    private static final String DEFAULTS = System.getProperty("firms.defaults", "0.8");
     private static final Pattern SNAPSHOT_POSITION = Pattern.compile("\"snapshotLogPosition\":(\\d+)");
 
     final TestCluster cluster = TestCluster.prepare(NODES);
@@ -34,16 +42,21 @@ final class ProcessExchange implements AutoCloseable
     private final Path directory;
     private KeyGateway gateway;
 
-    ProcessExchange(final Path directory, final String jvmOptions)
+    ProcessExchange(final Path directory)
     {
         this.directory = directory;
-        nodes = new NodeProcesses(directory, List.of("env", "JAVA_TOOL_OPTIONS=" + jvmOptions));
+        final JvmDescription jvm = JvmDescription.of(ProcessRole.NODE);
+        nodes = new NodeProcesses(directory).jvmOptions(Stream.of(
+            JvmDescription.BASICS, JvmDescription.access(), JvmDescription.PROPERTIES, jvm.options(),
+            List.of("-Xmx" + jvm.maxHeap())).flatMap(List::stream).toList());
     }
 
     void start(final int firmCount) throws IOException
     {
-        cluster.configure(Map.of("defaults", "0.8", "start.creates.cluster", "true", "profile", "durable",
+        final Map<String, String> settings = RoleDescription.tuning(ProcessRole.NODE);
+        settings.putAll(Map.of("defaults", DEFAULTS, "start.creates.cluster", "true",
             "sessions.max", "" + Math.max(100, firmCount + 30)));
+        cluster.configure(settings);
         for (long firm = FIRST_FIRM; firm < FIRST_FIRM + firmCount; firm++)
         {
             addKey(firm);
@@ -64,7 +77,8 @@ final class ProcessExchange implements AutoCloseable
                 staff.deposit(firm, TestTrading.USDT, 10_000_000 * TestTrading.ONE, "usdt-" + firm);
             }
         }
-        gateway = new KeyGateway(cluster, directory.resolve("api.keys"), "", Map.of("defaults", "0.8")).awaitReady();
+        gateway = new KeyGateway(cluster, directory.resolve("api.keys"), "", Map.of("defaults", DEFAULTS))
+            .awaitReady();
     }
 
     private void addKey(final long firm) throws IOException

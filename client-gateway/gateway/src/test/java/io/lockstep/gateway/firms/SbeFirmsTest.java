@@ -64,8 +64,7 @@ class SbeFirmsTest
     void shouldKeepPositionAndOpenOrders() throws IOException, InterruptedException, ExecutionException
     {
         System.out.println("seed " + SEED);
-        // Each round starts a node, which would spend most of its life in the optimising compiler.
-        exchange = new ProcessExchange(directory, "-XX:TieredStopAtLevel=1");
+        exchange = new ProcessExchange(directory);
         exchange.start(0);
         final long beginNs = System.nanoTime();
         final Future<?> neighbour = threads.submit(this::sellAtFullRate);
@@ -147,7 +146,7 @@ class SbeFirmsTest
     @Test
     void shouldBringEverySessionBackAfterAFailover() throws IOException
     {
-        exchange = new ProcessExchange(directory, "");
+        exchange = new ProcessExchange(directory);
         exchange.start(SESSIONS);
         printMemory("without sessions");
         try (Aeron aeron = Aeron.connect(
