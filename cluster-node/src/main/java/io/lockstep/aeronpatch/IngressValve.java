@@ -2,6 +2,7 @@ package io.lockstep.aeronpatch;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.lang.reflect.Field;
 import java.util.function.BooleanSupplier;
@@ -12,7 +13,10 @@ import java.util.function.BooleanSupplier;
  */
 public final class IngressValve implements Runnable
 {
-    private final ConsensusModule.Context context;
+    private static final int LEADER = Cluster.Role.LEADER.code();
+
+    private final AtomicCounter role;
+    private final int fragmentLimit;
     private final BooleanSupplier mayAdmit;
     private final Object ingress;
     private final Field pollLimit;
@@ -22,7 +26,8 @@ public final class IngressValve implements Runnable
     public IngressValve(final ConsensusModule consensusModule, final BooleanSupplier mayAdmit)
     {
         this.mayAdmit = mayAdmit;
-        context = consensusModule.context();
+        role = consensusModule.context().clusterNodeRoleCounter();
+        fragmentLimit = consensusModule.context().ingressFragmentLimit();
         try
         {
             ingress = Reflection.read(Reflection.read(consensusModule, "conductor"), "ingressAdapter");
@@ -38,14 +43,13 @@ public final class IngressValve implements Runnable
     public void run()
     {
         // A follower only redirects clients.
-        final boolean mustBeOpen =
-            mayAdmit.getAsBoolean() || Cluster.Role.LEADER.code() != context.clusterNodeRoleCounter().getPlain();
+        final boolean mustBeOpen = LEADER != role.getPlain() || mayAdmit.getAsBoolean();
         if (mustBeOpen != isOpen)
         {
             isOpen = mustBeOpen;
             try
             {
-                pollLimit.setInt(ingress, isOpen ? context.ingressFragmentLimit() : 0);
+                pollLimit.setInt(ingress, isOpen ? fragmentLimit : 0);
             }
             catch (final IllegalAccessException ex)
             {

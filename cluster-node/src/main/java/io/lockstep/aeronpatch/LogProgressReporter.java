@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.status.ReadableCounter;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.lang.reflect.Field;
 
@@ -13,7 +14,7 @@ import java.lang.reflect.Field;
  */
 public final class LogProgressReporter implements Runnable
 {
-    private final ConsensusModule.Context context;
+    private final AtomicCounter commitPosition;
     private final LogPositionReader log;
     private final NodeStateFile.CandidateTerm vote;
     private final Listener listener;
@@ -33,9 +34,9 @@ public final class LogProgressReporter implements Runnable
     public LogProgressReporter(final ConsensusModule consensusModule, final Listener listener)
     {
         this.listener = listener;
-        context = consensusModule.context();
+        commitPosition = consensusModule.context().commitPositionCounter();
         log = new LogPositionReader(consensusModule);
-        vote = context.nodeStateFile().candidateTerm();
+        vote = consensusModule.context().nodeStateFile().candidateTerm();
         try
         {
             agent = Reflection.read(consensusModule, "conductor");
@@ -52,7 +53,7 @@ public final class LogProgressReporter implements Runnable
     public void run()
     {
         final long appended = appendedPosition();
-        final long committed = context.commitPositionCounter().getPlain();
+        final long committed = commitPosition.getPlain();
         if (appended >= 0 &&
             (appended != appendedPosition || committed != committedPosition || vote.candidateTermId() != termId))
         {

@@ -1,5 +1,7 @@
 package io.lockstep.aeronpatch;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
@@ -15,6 +17,20 @@ final class Reflection
         final Field field = type.getDeclaredField(name);
         field.setAccessible(true);
         return field;
+    }
+
+    /** For a field that is read on each duty cycle. The JIT compiles a constant handle into a plain load. */
+    static VarHandle handle(final String className, final String name)
+    {
+        try
+        {
+            final Class<?> type = Class.forName(className);
+            return MethodHandles.privateLookupIn(type, MethodHandles.lookup()).unreflectVarHandle(field(type, name));
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw unreachable(ex);
+        }
     }
 
     static Method method(final Class<?> type, final String name, final Class<?>... parameters)
