@@ -1,6 +1,8 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.driver.DefaultNameResolver;
+import io.lockstep.net.AsyncNameResolver;
+import io.lockstep.net.ClientAddressCache;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

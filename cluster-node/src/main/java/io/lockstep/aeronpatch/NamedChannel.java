@@ -1,6 +1,7 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.ChannelUri;
+import io.lockstep.net.AsyncNameResolver;
 
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +48,8 @@ final class NamedChannel
             final boolean isInterface = INTERFACE_PARAM_NAME.equals(parameter);
             final String value = uri.get(parameter, "");
             final String host = withoutPort(isInterface ? value.split("/", -1)[0] : value);
-            final boolean isName = !host.isEmpty() && !host.startsWith("{") && !AsyncNameResolver.isIpAddress(host);
+            final boolean isDevice = isInterface && host.startsWith("{");
+            final boolean isName = !host.isEmpty() && !isDevice && !AsyncNameResolver.isIpAddress(host);
             if (isName && (isInterface || !isExempt.test(host)))
             {
                 hostByParameter.put(parameter, host);
@@ -55,7 +57,7 @@ final class NamedChannel
         }
     }
 
-    private static String withoutPort(final String hostAndPort)
+    static String withoutPort(final String hostAndPort)
     {
         return hostAndPort.replaceFirst(":\\d*$", "");
     }

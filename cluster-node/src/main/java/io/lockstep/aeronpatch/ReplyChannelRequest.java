@@ -33,9 +33,10 @@ final class ReplyChannelRequest
         }
     }
 
+    /** Replaces other bytes than ASCII as {@link #withChannel} does, so that Aeron gets the names that were checked. */
     String channel()
     {
-        return request.getStringWithoutLengthAscii(channelOffset, channelLength);
+        return request.getStringWithoutLengthAscii(channelOffset, channelLength).replaceAll("\\P{ASCII}", "?");
     }
 
     /** Returns a new buffer, which the changed request and its padding fill. */

@@ -3,6 +3,8 @@ package io.lockstep.aeronpatch;
 import io.aeron.Image;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.lockstep.net.ClientAddressCache;
+import io.lockstep.net.SenderQuota;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,18 +21,24 @@ import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
  * Aeron would resolve the names in the media driver, where all other requests wait behind them. The driver then finds
  * the endpoints in the {@link ClientAddressCache}.
  * <p>
+ * A sender is a source IP address, because ports and images cost it nothing. Beyond its quota, its names are unknown.
+ * <p>
  * Confined to the thread of one agent, which must {@link #run()} it after each duty cycle.
  */
 public final class ReplyHostResolver implements Runnable
 {
-    static final int MAX_LOOKUPS = 1024;
-    /** Bounds the heap that unauthenticated requests hold: this many bytes of a request count as one lookup. */
-    static final int BYTES_PER_LOOKUP = 8 * 1024;
+    /** Bounds the heap that unauthenticated requests hold while they wait. */
+    private static final int MAX_WAITING_BYTES = 32 << 20;
+    /** Room for about 500 logons. */
+    private static final int MAX_WAITING_BYTES_PER_SENDER = 1 << 20;
+    /** A waiting request holds its bytes, its channel and that channel's names. */
+    private static final int COPIES_PER_REQUEST = 3;
+    private static final int OVERHEAD_BYTES_PER_REQUEST = 1536;
 
     private final ManyToOneConcurrentLinkedQueue<Runnable> resolvedRequests = new ManyToOneConcurrentLinkedQueue<>();
+    private final SenderQuota waitingBytes = new SenderQuota(MAX_WAITING_BYTES, MAX_WAITING_BYTES_PER_SENDER);
     private final MemberAddressTracker members;
     private final Runnable wakeAgent;
-    private int lookupCount;
 
     /** @param wakeAgent is called from another thread when a lookup has ended. */
     public ReplyHostResolver(final MemberAddressTracker members, final Runnable wakeAgent)
@@ -46,8 +54,10 @@ public final class ReplyHostResolver implements Runnable
         final ReplyChannelRequest request = new ReplyChannelRequest(buffer, offset, length);
         // A member's name has a last known address. Its requests must not wait, because an election may wait for them.
         final NamedChannel channel = new NamedChannel(request.channel(), members::isMemberHost);
-        final int weight = channel.names().size() + length / BYTES_PER_LOOKUP;
-        if (channel.names().isEmpty() || lookupCount + weight > MAX_LOOKUPS)
+        final Image image = (Image)frame.context();
+        final String sender = NamedChannel.withoutPort(image.sourceIdentity());
+        final long heapBytes = OVERHEAD_BYTES_PER_REQUEST + (long)COPIES_PER_REQUEST * length;
+        if (channel.names().isEmpty() || !waitingBytes.hasRoom(sender, heapBytes))
         {
             // Above the limit, every name counts as unknown.
             forward(request.withChannel(channel.withUnknownMarked((name) -> true)), frame, next);
@@ -55,16 +65,19 @@ public final class ReplyHostResolver implements Runnable
         }
 
         final Header savedFrame = copyOf(frame);
-        final Map<String, CompletableFuture<InetAddress>> lookupByName =
-            channel.names().stream().collect(Collectors.toMap((name) -> name, members.clients()::lookUp));
-        lookupCount += weight;
+        final ClientAddressCache cache = members.clients();
+        final Map<String, CompletableFuture<InetAddress>> lookupByName = channel.names().stream()
+            .collect(Collectors.toMap((name) -> name, (name) -> cache.lookUpFor(sender, name)));
+        waitingBytes.acquire(sender, heapBytes);
         final Runnable delivery = () ->
         {
-            lookupCount -= weight;
+            waitingBytes.release(sender, heapBytes);
             // The sender may have left, or an election may have closed the ingress before it replays the log.
-            if (!((Image)savedFrame.context()).isClosed())
+            if (!image.isClosed())
             {
-                final String marked = channel.withUnknownMarked((name) -> null == lookupByName.get(name).join());
+                // A name may have been evicted while the request waited for another. The driver would wait for it.
+                final String marked = channel.withUnknownMarked(
+                    (name) -> null == lookupByName.get(name).join() || null == cache.get(name));
                 forward(request.withChannel(marked), savedFrame, next);
             }
         };
@@ -78,7 +91,7 @@ public final class ReplyHostResolver implements Runnable
     @Override
     public void run()
     {
-        while (lookupCount > 0)
+        while (!waitingBytes.isUnused())
         {
             final Runnable delivery = resolvedRequests.poll();
             if (null == delivery)

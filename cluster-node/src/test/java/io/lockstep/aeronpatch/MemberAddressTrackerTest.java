@@ -1,5 +1,6 @@
 package io.lockstep.aeronpatch;
 
+import io.lockstep.net.AsyncNameResolver;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,8 @@ import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.DefaultNameResolver;
 import io.aeron.driver.MediaDriver;
+import io.lockstep.net.AsyncNameResolver;
+import io.lockstep.net.ClientAddressCache;
 import io.lockstep.node.security.ChallengeResponse;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;

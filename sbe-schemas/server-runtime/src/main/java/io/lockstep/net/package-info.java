@@ -1,2 +1,2 @@
-/** A process's media driver, its UDP ports and its status server. Not part of the client's API. */
+/** A process's media driver, its UDP ports, its name lookups and its status server. Not part of the client's API. */
 package io.lockstep.net;

@@ -1,23 +1,29 @@
-package io.lockstep.aeronpatch;
+package io.lockstep.net;
 
-import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import static io.lockstep.aeronpatch.ClientAddressCache.MAX_AGE_NS;
-import static io.lockstep.aeronpatch.ClientAddressCache.MAX_NAMES;
-import static io.lockstep.aeronpatch.ClientAddressCache.MAX_PREFETCHES_PER_CALL;
+import static io.lockstep.net.ClientAddressCache.MAX_AGE_NS;
+import static io.lockstep.net.ClientAddressCache.MAX_LOOKUPS;
+import static io.lockstep.net.ClientAddressCache.MAX_LOOKUPS_PER_SENDER;
+import static io.lockstep.net.ClientAddressCache.MAX_NAMES;
+import static io.lockstep.net.ClientAddressCache.MAX_NAMES_PER_SENDER;
+import static io.lockstep.net.ClientAddressCache.MAX_PREFETCHES_PER_CALL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -25,6 +31,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 class ClientAddressCacheTest
 {
     private static final String FIRM = "firm.test";
+    private static final String SENDER = "10.0.0.1";
+    private static final String OTHER_SENDER = "10.0.0.2";
     private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
     private final AtomicLong nowNs = new AtomicLong();
@@ -42,14 +50,14 @@ class ClientAddressCacheTest
     void shouldFollowTheNameOfASession() throws UnknownHostException
     {
         cache.retain(Set.of(FIRM));
-        Await.until("the name is prefetched", () -> ADDRESS.equals(cache.get(FIRM)));
+        awaitUntil("the name is prefetched", () -> ADDRESS.equals(cache.get(FIRM)));
         final InetAddress newAddress = InetAddress.getByName("127.0.0.2");
         answer = CompletableFuture.completedFuture(newAddress);
 
         nowNs.set(MAX_AGE_NS);
         cache.retain(Set.of(FIRM));
 
-        Await.until("the name is refreshed", () -> newAddress.equals(cache.get(FIRM)));
+        awaitUntil("the name is refreshed", () -> newAddress.equals(cache.get(FIRM)));
     }
 
     @Test
@@ -66,7 +74,7 @@ class ClientAddressCacheTest
 
         cache.retain(Set.of(FIRM));
 
-        Await.until("the name is refreshed", () -> newAddress.equals(cache.get(FIRM)));
+        awaitUntil("the name is refreshed", () -> newAddress.equals(cache.get(FIRM)));
     }
 
     @Test
@@ -105,7 +113,7 @@ class ClientAddressCacheTest
         assertNull(cache.get(FIRM));
 
         cache.retain(Set.of(FIRM));
-        Await.until("the name is prefetched", () -> ADDRESS.equals(cache.get(FIRM)));
+        awaitUntil("the name is prefetched", () -> ADDRESS.equals(cache.get(FIRM)));
     }
 
     @Test
@@ -125,7 +133,9 @@ class ClientAddressCacheTest
         cache.retain(hosts);
         cache.retain(hosts);
 
-        assertEquals(2 * MAX_PREFETCHES_PER_CALL, ((Map<?, ?>)Reflection.read(cache, "lookupByName")).size());
+        final Field lookups = ClientAddressCache.class.getDeclaredField("lookupByName");
+        lookups.setAccessible(true);
+        assertEquals(2 * MAX_PREFETCHES_PER_CALL, ((Map<?, ?>)lookups.get(cache)).size());
     }
 
     @Test
@@ -133,13 +143,84 @@ class ClientAddressCacheTest
     {
         answer = CompletableFuture.completedFuture(null);
         cache.retain(Set.of(FIRM));
-        Await.until("the lookup has failed", () -> cache.isUnknown(FIRM));
+        awaitUntil("the lookup has failed", () -> cache.isUnknown(FIRM));
         answer = CompletableFuture.completedFuture(ADDRESS);
 
         nowNs.set(ClientAddressCache.RETRY_INTERVAL_NS);
         cache.retain(Set.of(FIRM));
 
-        Await.until("the name is known", () -> ADDRESS.equals(cache.get(FIRM)));
+        awaitUntil("the name is known", () -> ADDRESS.equals(cache.get(FIRM)));
+    }
+
+    @Test
+    void shouldLimitTheLookupsOfASenderUntilTheyEnd()
+    {
+        answer = new CompletableFuture<>();
+        final List<CompletableFuture<InetAddress>> lookups =
+            names(MAX_LOOKUPS_PER_SENDER).stream().map((name) -> cache.lookUpFor(SENDER, name)).toList();
+
+        assertNull(cache.lookUpFor(SENDER, FIRM).getNow(ADDRESS));
+        assertSame(cache.lookUpFor(OTHER_SENDER, FIRM), cache.lookUpFor(SENDER, FIRM));
+
+        answer.complete(ADDRESS);
+        lookups.forEach(CompletableFuture::join);
+        assertEquals(ADDRESS, cache.lookUpFor(SENDER, "next.test").join());
+    }
+
+    @Test
+    void shouldKnowOnlyTheNamesOfSessionsWhileAllLookupsAreTaken()
+    {
+        cache.lookUp(FIRM).join();
+        cache.retain(Set.of(FIRM));
+        answer = new CompletableFuture<>();
+        names(MAX_LOOKUPS).forEach((name) -> cache.lookUpFor("sender of " + name, name));
+
+        assertNull(cache.lookUpFor(SENDER, "next.test").getNow(ADDRESS));
+        assertEquals(ADDRESS, cache.lookUpFor(SENDER, FIRM).getNow(null));
+    }
+
+    @Test
+    void shouldLimitTheNamesOfASenderUntilTheyAreEvicted()
+    {
+        names(MAX_NAMES_PER_SENDER).forEach((name) -> assertEquals(ADDRESS, cache.lookUpFor(SENDER, name).join()));
+        cache.retain(Set.of());
+        assertNull(cache.lookUpFor(SENDER, FIRM).join());
+
+        nowNs.set(MAX_AGE_NS);
+        cache.retain(Set.of());
+
+        assertEquals(ADDRESS, cache.lookUpFor(SENDER, FIRM).join());
+    }
+
+    @Test
+    void shouldNotCountTheNamesOfSessionsOrUnknownNames()
+    {
+        names(MAX_NAMES_PER_SENDER).forEach((name) -> cache.lookUpFor(SENDER, name).join());
+        cache.retain(names(MAX_NAMES_PER_SENDER));
+        answer = CompletableFuture.completedFuture(null);
+        names(MAX_NAMES_PER_SENDER).forEach((name) -> cache.lookUpFor(SENDER, "unknown." + name).join());
+        answer = CompletableFuture.completedFuture(ADDRESS);
+
+        assertEquals(ADDRESS, cache.lookUpFor(SENDER, FIRM).join());
+    }
+
+    @Test
+    void shouldCacheTheNameOfASenderWhenFull()
+    {
+        names(MAX_NAMES).forEach((name) -> cache.lookUp(name).join());
+
+        cache.lookUpFor(SENDER, FIRM).join();
+
+        assertEquals(ADDRESS, cache.get(FIRM));
+    }
+
+    private static void awaitUntil(final String description, final BooleanSupplier condition)
+    {
+        while (!condition.getAsBoolean())
+        {
+            assertFalse(Thread.interrupted(), "timed out before " + description);
+            Thread.yield();
+        }
     }
 
     private static Set<String> names(final int count)
