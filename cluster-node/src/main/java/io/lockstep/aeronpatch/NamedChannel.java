@@ -3,10 +3,12 @@ package io.lockstep.aeronpatch;
 import io.aeron.ChannelUri;
 import io.lockstep.net.AsyncNameResolver;
 
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import static io.aeron.CommonContext.ENDPOINT_PARAM_NAME;
@@ -47,7 +49,7 @@ final class NamedChannel
             // Aeron looks up the host of an interface without the driver's resolver.
             final boolean isInterface = INTERFACE_PARAM_NAME.equals(parameter);
             final String value = uri.get(parameter, "");
-            final String host = withoutPort(isInterface ? value.split("/", -1)[0] : value);
+            final String host = isInterface ? hostOfInterface(value) : withoutPort(value);
             final boolean isDevice = isInterface && host.startsWith("{");
             final boolean isName = !host.isEmpty() && !isDevice && !AsyncNameResolver.isIpAddress(host);
             if (isName && (isInterface || !isExempt.test(host)))
@@ -55,6 +57,14 @@ final class NamedChannel
                 hostByParameter.put(parameter, host);
             }
         }
+    }
+
+    /** Splits {@code host:port/prefix} exactly as Aeron does, so that no malformed value hides a name. */
+    private static String hostOfInterface(final String value)
+    {
+        final int colon = value.lastIndexOf(':');
+        final int end = colon > value.lastIndexOf(']') ? colon : value.lastIndexOf('/');
+        return end < 0 ? value : value.substring(0, end);
     }
 
     static String withoutPort(final String hostAndPort)
@@ -67,22 +77,38 @@ final class NamedChannel
         return Set.copyOf(hostByParameter.values());
     }
 
-    /** Known names stay as they are, because they may resolve differently on another node. */
-    String withUnknownMarked(final Predicate<String> isUnknown)
+    /**
+     * Returns a channel for which the driver waits for no lookup. A known endpoint keeps its name, because that may
+     * resolve differently on another node. An interface gets its address, because Aeron would ask DNS again.
+     *
+     * @param addressOf returns null for an unknown name.
+     */
+    String resolvedWith(final Function<String, InetAddress> addressOf)
     {
-        if (hostByParameter.values().stream().noneMatch(isUnknown))
+        if (hostByParameter.isEmpty())
         {
             return channel;
         }
         final ChannelUri uri = ChannelUri.parse(channel);
-        hostByParameter.forEach((parameter, host) ->
+        boolean isChanged = false;
+        for (final Map.Entry<String, String> entry : hostByParameter.entrySet())
         {
-            if (isUnknown.test(host))
+            final String parameter = entry.getKey();
+            final String host = entry.getValue();
+            final String rest = uri.get(parameter).substring(host.length());
+            final InetAddress address = addressOf.apply(host);
+            if (null == address)
             {
-                uri.put(parameter, unknown(parameter, host, uri.get(parameter).substring(host.length())));
+                uri.put(parameter, unknown(parameter, host, rest));
+                isChanged = true;
             }
-        });
-        return uri.toString();
+            else if (INTERFACE_PARAM_NAME.equals(parameter))
+            {
+                uri.put(parameter, AsyncNameResolver.toUriHost(address) + rest);
+                isChanged = true;
+            }
+        }
+        return isChanged ? uri.toString() : channel;
     }
 
     /** A name in braces is that of a network interface, for which Aeron needs no lookup. */

@@ -60,7 +60,7 @@ public final class ReplyHostResolver implements Runnable
         if (channel.names().isEmpty() || !waitingBytes.hasRoom(sender, heapBytes))
         {
             // Above the limit, every name counts as unknown.
-            forward(request.withChannel(channel.withUnknownMarked((name) -> true)), frame, next);
+            forward(request.withChannel(channel.resolvedWith((name) -> null)), frame, next);
             return;
         }
 
@@ -76,9 +76,9 @@ public final class ReplyHostResolver implements Runnable
             if (!image.isClosed())
             {
                 // A name may have been evicted while the request waited for another. The driver would wait for it.
-                final String marked = channel.withUnknownMarked(
-                    (name) -> null == lookupByName.get(name).join() || null == cache.get(name));
-                forward(request.withChannel(marked), savedFrame, next);
+                final String resolved =
+                    channel.resolvedWith((name) -> null == lookupByName.get(name).join() ? null : cache.get(name));
+                forward(request.withChannel(resolved), savedFrame, next);
             }
         };
         CompletableFuture.allOf(lookupByName.values().toArray(CompletableFuture<?>[]::new)).thenRun(() ->

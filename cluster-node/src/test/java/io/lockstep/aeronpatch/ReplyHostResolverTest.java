@@ -40,7 +40,7 @@ class ReplyHostResolverTest
     /** More requests than any limit of all senders admits. */
     private static final int FLOOD = 5_000;
     private static final Map<String, String> ADDRESS_BY_NAME =
-        Map.of("firm.test", "127.0.0.2", "slow.test", "127.0.0.3", "node.test", "127.0.0.4");
+        Map.of("firm.test", "127.0.0.2", "slow.test", "127.0.0.3", "node.test", "127.0.0.4", "six.test", "fd00::5");
 
     private final CompletableFuture<Void> slowAnswer = new CompletableFuture<>();
     private final Semaphore wakeUps = new Semaphore(0);
@@ -65,11 +65,16 @@ class ReplyHostResolverTest
         "endpoint=a/b.test:1|control=unknown.test:2, endpoint=a/b.test.invalid:1|control=unknown.test.invalid:2",
         "endpoint={unknown.test:1, endpoint={unknown.test.invalid:1",
         "endpoint=[abc%x:y]:1, endpoint=[abc%x:y].invalid:1",
-        "interface=node.test/8, interface=node.test/8",
+        "interface=node.test/8, interface=127.0.0.4/8",
+        "endpoint=firm.test:1|interface=firm.test:2, endpoint=firm.test:1|interface=127.0.0.2:2",
+        "interface=six.test:2/64, interface=[fd00:0:0:0:0:0:0:5]:2/64",
+        "interface=10.0.0.1/unknown.test/8, interface={10.0.0.1/unknown.test.invalid}",
+        "interface=unknown.test:x:1, interface={unknown.test:x.invalid}",
         "interface=unknown.test:2/8, interface={unknown.test.invalid}"})
     void shouldForwardAChannelAfterItsLookups(final String asked, final String granted) throws InterruptedException
     {
         submit("aeron:udp?" + asked, 0);
+        assertEquals(List.of(), forwarded);
         awaitLookups(1);
 
         assertEquals(
@@ -97,6 +102,7 @@ class ReplyHostResolverTest
 
     @ParameterizedTest
     @ValueSource(strings = {UDP + "10.0.0.1:1", UDP + "[::1]:1", "aeron:udp?interface=fd00::1:0/64",
+        "aeron:udp?interface=[fd00::1]/64", "aeron:udp?interface=10.0.0.1:2/8",
         "aeron:udp?interface={lo}", "aeron:ipc", "no URI"})
     void shouldForwardAtOnceWhatNeedsNoLookup(final String channel)
     {

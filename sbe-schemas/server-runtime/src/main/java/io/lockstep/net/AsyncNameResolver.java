@@ -3,6 +3,7 @@ package io.lockstep.net;
 import io.aeron.driver.DefaultNameResolver;
 import io.lockstep.util.Threads;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -36,6 +37,12 @@ public final class AsyncNameResolver
     public static boolean isIpAddress(final String host)
     {
         return IP_ADDRESS.matcher(host).matches();
+    }
+
+    /** An IPv6 address needs brackets in a channel URI. */
+    public static String toUriHost(final InetAddress address)
+    {
+        return address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
     }
 
     /** The result is null for an unknown name. The caller limits the number of lookups in progress. */
