@@ -8,6 +8,7 @@ import io.lockstep.gateway.follow.ModelObserver;
 import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.security.FeedLookupSigner;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.net.AsyncNameResolver;
 import io.lockstep.sbe.client.ForwardedReportQueryDecoder;
 import io.lockstep.sbe.client.ReportQueryKind;
 import io.lockstep.util.Threads;
@@ -42,13 +43,14 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
 
     private final ScheduledExecutorService executor =
         Executors.newSingleThreadScheduledExecutor((task) -> Threads.daemon("report-server", task));
-    /** The latest query of each cluster session, until the sending thread takes it. */
+    /** The latest query of each cluster session, until its endpoint is resolved and the sending thread takes it. */
     private final Map<Long, ReplayQuery> queries = new ConcurrentHashMap<>();
     private final Map<Long, ReplaySession> sessions = new HashMap<>();
     private final Long2LongCounterMap accountSeqs = new Long2LongCounterMap(0);
     private final AsyncClusterClient port;
     private final ReportStore store;
     private final PublicIdLookup feeds;
+    private final ReplyEndpointResolver endpoints;
     /** A session has one lookup at a time, so that it cannot take all connections to the feeds. */
     private final Set<Long> lookingUp = ConcurrentHashMap.newKeySet();
     private final long reportCostNs;
@@ -62,6 +64,14 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
     public ReplayServer(
         final AsyncClusterClient port, final ReportStore store, final PublicIdLookup feeds, final long reportsPerSecond)
     {
+        this(port, store, feeds, reportsPerSecond, new AsyncNameResolver());
+    }
+
+    ReplayServer(
+        final AsyncClusterClient port, final ReportStore store, final PublicIdLookup feeds, final long reportsPerSecond,
+        final AsyncNameResolver names)
+    {
+        endpoints = new ReplyEndpointResolver(names);
         this.feeds = feeds;
         this.port = port;
         this.store = store;
@@ -105,13 +115,14 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
         {
             return;
         }
+        final ReplayQuery copy = ReplayQuery.of(query);
         if (ReportQueryKind.PUBLIC_ID == query.kind())
         {
-            lookUp(ReplayQuery.of(query));
+            lookUp(copy);
         }
-        else if (null == queries.put(sessionId, ReplayQuery.of(query)))
+        else if (null == queries.put(sessionId, copy))
         {
-            executor.execute(() -> begin(queries.remove(sessionId)));
+            executor.execute(() -> afterResolving(copy, (endpoint) -> begin(queries.remove(sessionId), endpoint)));
         }
     }
 
@@ -120,22 +131,56 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
         if (lookingUp.add(query.clusterSessionId()))
         {
             feeds.find(new FeedLookupSigner.Query(query.accountId(), query.afterAccountSeq(), query.eventSeq()))
-                .whenCompleteAsync((json, failure) ->
+                .whenCompleteAsync((json, failure) -> afterResolving(query, (endpoint) ->
                 {
                     lookingUp.remove(query.clusterSessionId());
                     final ReplayEncoder encoder = new ReplayEncoder(query.clusterSessionId(), query.correlationId());
-                    serve(query, (session) -> session.answer(encoder.publicId(query, json), System.nanoTime()));
-                }, executor);
+                    serve(query, endpoint,
+                        (session) -> session.answer(encoder.publicId(query, json), System.nanoTime()));
+                }), executor);
         }
     }
 
-    private void begin(final ReplayQuery query)
+    /**
+     * A query waits for DNS without a session, so that slow names cannot occupy all sessions.
+     *
+     * @param action runs on the sending thread. It gets null if the client has no address.
+     */
+    private void afterResolving(final ReplayQuery query, final Consumer<String> action)
     {
-        serve(query, (session) -> session.start(new ReplayJob(query, store, this::snapshot), System.nanoTime()));
+        final ReplaySession session = sessions.get(query.clusterSessionId());
+        if (null != session)
+        {
+            action.accept(session.endpoint());
+            return;
+        }
+        endpoints.resolve(query).whenCompleteAsync((endpoint, failure) ->
+        {
+            if (null != failure)
+            {
+                warn(query, failure.getCause());
+            }
+            action.accept(endpoint);
+        }, executor);
     }
 
-    private void serve(final ReplayQuery query, final Consumer<ReplaySession> action)
+    private static void warn(final ReplayQuery query, final Throwable failure)
     {
+        LOGGER.warn("cannot replay to the client of account {}: {}", query.accountId(), String.valueOf(failure));
+    }
+
+    private void begin(final ReplayQuery query, final String endpoint)
+    {
+        serve(query, endpoint,
+            (session) -> session.start(new ReplayJob(query, store, this::snapshot), System.nanoTime()));
+    }
+
+    private void serve(final ReplayQuery query, final String endpoint, final Consumer<ReplaySession> action)
+    {
+        if (null == endpoint)
+        {
+            return;
+        }
         try
         {
             if (null == aeron || aeron.isClosed())
@@ -147,12 +192,12 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
             }
             if (sessions.size() < MAX_SESSIONS || sessions.containsKey(query.clusterSessionId()) || evictIdle())
             {
-                action.accept(sessions.computeIfAbsent(query.clusterSessionId(), (id) -> open(query)));
+                action.accept(sessions.computeIfAbsent(query.clusterSessionId(), (id) -> open(endpoint)));
             }
         }
         catch (final RuntimeException ex)
         {
-            LOGGER.warn("cannot replay to the client of account {}: {}", query.accountId(), ex.toString());
+            warn(query, ex);
         }
         poll();
     }
@@ -170,10 +215,10 @@ public final class ReplayServer implements ModelObserver, AutoCloseable
         return idle.isPresent() && sessions.values().remove(idle.get());
     }
 
-    private ReplaySession open(final ReplayQuery query)
+    private ReplaySession open(final String endpoint)
     {
         wakeups.startPolling();
-        return new ReplaySession(aeron, query.responseChannel(), reportCostNs, System.nanoTime());
+        return new ReplaySession(aeron, endpoint, reportCostNs, System.nanoTime());
     }
 
     private void poll()

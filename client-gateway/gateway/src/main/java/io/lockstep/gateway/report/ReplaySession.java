@@ -1,8 +1,6 @@
 package io.lockstep.gateway.report;
 
 import io.aeron.Aeron;
-import io.aeron.ChannelUri;
-import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.cluster.client.AeronCluster;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,6 +23,7 @@ final class ReplaySession implements AutoCloseable
     private final Deque<byte[]> unsent = new ArrayDeque<>();
     private final UnsafeBuffer message = new UnsafeBuffer();
     private final Aeron aeron;
+    private final String endpoint;
     private final long registrationId;
     private final long reportCostNs;
     private ExclusivePublication publication;
@@ -35,15 +34,21 @@ final class ReplaySession implements AutoCloseable
     private long activeNs;
     private long resumeNs;
 
-    ReplaySession(final Aeron aeron, final String responseChannel, final long reportCostNs, final long nowNs)
+    /** @param endpoint has an IP address, so that the media driver looks nothing up. */
+    ReplaySession(final Aeron aeron, final String endpoint, final long reportCostNs, final long nowNs)
     {
         this.aeron = aeron;
+        this.endpoint = endpoint;
         this.reportCostNs = reportCostNs;
         resumeNs = nowNs;
         // The channel URI comes from the client, so take only its endpoint and set all other parameters here.
-        registrationId = aeron.asyncAddExclusivePublication("aeron:udp?term-length=256k|linger=0|endpoint=" +
-            ChannelUri.parse(responseChannel).get(CommonContext.ENDPOINT_PARAM_NAME),
+        registrationId = aeron.asyncAddExclusivePublication("aeron:udp?term-length=256k|linger=0|endpoint=" + endpoint,
             AeronCluster.Configuration.egressStreamId());
+    }
+
+    String endpoint()
+    {
+        return endpoint;
     }
 
     void start(final ReplayJob newJob, final long nowNs)
