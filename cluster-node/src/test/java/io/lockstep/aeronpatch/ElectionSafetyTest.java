@@ -7,6 +7,7 @@ import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.VoteDecoder;
+import io.lockstep.node.integrity.Watermark;
 import io.lockstep.sbe.client.NewOrderEncoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -161,22 +163,7 @@ class ElectionSafetyTest
     @ValueSource(booleans = {false, true})
     void shouldKeepAnOrderOfAnEarlierTermThatANewLeaderHasCommitted(final boolean restartsVoter) throws Exception
     {
-        start(NODES);
-        leader.ignoresLeader(candidate);
-        voter.ignoresLeader(candidate);
-        candidate.pauseOnce(() -> ElectionState.LEADER_READY == candidate.state());
-        holdBallot();
-        Await.until("the candidate has won", candidate::isPaused);
-        final long eventSeq = leader.node.status().eventSeq();
-        final long position = leader.publishedPosition();
-        trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "in-an-earlier-term");
-        Await.until("the leader has the order",
-            () -> leader.recordedPosition() > position + NewOrderEncoder.BLOCK_LENGTH);
-        voter.runOnce(() -> ElectionState.FOLLOWER_LOG_REPLICATION == voter.state(), () -> voter.ignoresLeader(leader));
-        leader.loses();
-        voter.loses();
-        Await.until("the leader has applied the order", () -> leader.node.status().eventSeq() > eventSeq);
-        Await.until("the voter has copied it", () -> ElectionState.CANVASS == voter.state());
+        commitAnOrderOfAnEarlierTerm();
 
         cluster.kill(leader.id);
         if (restartsVoter)
@@ -192,6 +179,55 @@ class ElectionSafetyTest
         cluster.start(leader.id);
         cluster.awaitEvent(cluster.node(cluster.awaitReady()).status().eventSeq());
         assertFalse(hasFailed());
+    }
+
+    @Test
+    void shouldNotVoteAfterLosingItsAcceptedTermInAnUnfinishedElection() throws Exception
+    {
+        commitAnOrderOfAnEarlierTerm();
+        final long eventSeq = leader.node.status().eventSeq();
+        final long termId = leader.votedTermId();
+        cluster.kill(leader.id);
+        cluster.stop(voter.id);
+        Files.delete(cluster.dataDir(voter.id).resolve(Watermark.FILE));
+        cluster.start(voter.id);
+        final CompletableFuture<Boolean> hasWon = new CompletableFuture<>();
+        candidate.runOnce(
+            () -> candidate.votedTermId() > termId && ElectionState.CANDIDATE_BALLOT != candidate.state(),
+            () -> hasWon.complete(candidate.isElected()));
+        candidate.ignoresLeader(leader);
+        candidate.loses();
+        candidate.resume();
+
+        assertFalse(hasWon.get(), "the candidate lacks the order");
+
+        candidate.hearsEveryLeader();
+        cluster.start(leader.id);
+        assertEquals(leader.id, cluster.awaitReady());
+        cluster.awaitEvent(eventSeq);
+        assertFalse(hasFailed());
+    }
+
+    @Test
+    void shouldElectAfterAllNodesHaveLostTheirWatermarksOutsideAnElection() throws Exception
+    {
+        start(NODES);
+        // A running node would start an election as soon as its leader stops.
+        for (final LossyNode node : nodes)
+        {
+            node.stopStanding();
+        }
+        for (final LossyNode node : nodes)
+        {
+            cluster.stop(node.id);
+            Files.delete(cluster.dataDir(node.id).resolve(Watermark.FILE));
+        }
+
+        nodes.forEach((node) -> cluster.start(node.id));
+
+        cluster.awaitReady();
+        trading = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
+        assertEquals(RejectCode.NONE, trading.deposit(1001, TestTrading.BTC, TestTrading.ONE, "after-restart"));
     }
 
     @Test
@@ -326,6 +362,27 @@ class ElectionSafetyTest
         winner.receivesCatchUpRequest(voter, termBase.get(), winner.termId(), cluster.freePort());
         winner.receivesAck(voter, winner.recordedPosition(), earlierTermId, CATCH_UP_FLAG);
         assertTrue(winner.commitPositionAfterReceipt() > termBase.get(), "a catch-up with this term counts");
+    }
+
+    /** The voter has accepted the leader's term without recording it. The paused candidate lacks the order. */
+    private void commitAnOrderOfAnEarlierTerm() throws Exception
+    {
+        start(NODES);
+        leader.ignoresLeader(candidate);
+        voter.ignoresLeader(candidate);
+        candidate.pauseOnce(() -> ElectionState.LEADER_READY == candidate.state());
+        holdBallot();
+        Await.until("the candidate has won", candidate::isPaused);
+        final long eventSeq = leader.node.status().eventSeq();
+        final long position = leader.publishedPosition();
+        trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "in-an-earlier-term");
+        Await.until("the leader has the order",
+            () -> leader.recordedPosition() > position + NewOrderEncoder.BLOCK_LENGTH);
+        voter.runOnce(() -> ElectionState.FOLLOWER_LOG_REPLICATION == voter.state(), () -> voter.ignoresLeader(leader));
+        leader.loses();
+        voter.loses();
+        Await.until("the leader has applied the order", () -> leader.node.status().eventSeq() > eventSeq);
+        Await.until("the voter has copied it", () -> ElectionState.CANVASS == voter.state());
     }
 
     /** Returns the next term, once it has committed an entry. The voter takes no part in it. */

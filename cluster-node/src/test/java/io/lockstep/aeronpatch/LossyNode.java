@@ -208,6 +208,11 @@ final class LossyNode
         ignoredLeaderId = leader.id;
     }
 
+    void hearsEveryLeader()
+    {
+        ignoredLeaderId = NONE;
+    }
+
     /** The leader does not step down while its followers are silent. */
     void keepQuorum() throws ReflectiveOperationException
     {

@@ -153,6 +153,7 @@ public final class StorageRepairer
         if (isNode)
         {
             metadataRepairer.repairVote(watermark, lastTerm.termId());
+            markLostAcceptedTerm(lastTerm.termId());
             storeWatermark(log, finding.logEnd(), metadataRepairer.hasCopy());
         }
         invalidateDamagedSnapshots();
@@ -374,16 +375,38 @@ public final class StorageRepairer
             .damage();
     }
 
+    /** An earlier release, a restore and a rebuild leave neither a watermark nor a copy of the metadata. */
+    private boolean isWatermarkDamaged()
+    {
+        return !watermark.isIntact() && Files.exists(dataDir.resolve(MetadataFiles.COPY));
+    }
+
+    /**
+     * Without its accepted term, the node could elect a peer that lacks committed entries. That term is at most the
+     * term of its last vote, so nothing is lost if the node has recorded that one. Call it before the watermark is
+     * rewritten, which hides the damage.
+     */
+    private void markLostAcceptedTerm(final long recordedTermId) throws DamagedFileException
+    {
+        // Fewer than three nodes commit only what all of them hold, and cannot elect a leader without this vote.
+        if (isWatermarkDamaged() && peers.size() > 1 && hasRun() &&
+            VoteFile.readTermId(dataDir.resolve(StorageContext.CLUSTER_FOLDER)) > recordedTermId)
+        {
+            final String reason = Watermark.FILE + " is damaged or missing, and the last election was unfinished";
+            new CatchUpMarker(dataDir).markLoss(reason);
+            LOG.warn("{}. The node does not vote until it has caught up with a leader", reason);
+        }
+    }
+
     /** Precedes every cut, so that a crash in between finds no mark beyond the data. */
     private void storeWatermark(final StoredRecording log, final long logEnd, final boolean hasCopy)
     {
-        final boolean hasCopyFile = Files.exists(dataDir.resolve(MetadataFiles.COPY));
-        if (!watermark.isIntact() && hasCopyFile)
+        if (isWatermarkDamaged())
         {
             setAside.replace(dataDir.resolve(Watermark.FILE), MetadataFiles.read(dataDir.resolve(Watermark.FILE)));
             status.onRepair(Watermark.FILE + " is damaged or missing; wrote it anew");
         }
-        if (!hasCopy && hasCopyFile)
+        if (!hasCopy && Files.exists(dataDir.resolve(MetadataFiles.COPY)))
         {
             setAside.move(dataDir.resolve(MetadataFiles.COPY));
             status.onRepair(MetadataFiles.COPY + " is damaged; wrote it anew");

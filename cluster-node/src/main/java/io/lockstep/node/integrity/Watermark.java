@@ -20,9 +20,10 @@ import java.util.Arrays;
  * same whether a write was interrupted or an acknowledged entry was lost.
  * <p>
  * The file is memory-mapped, so an update costs no system call and survives a kill of the process. After a power loss
- * it is as old as the last {@link #force}. An old or lost position is safe, because each is a lower bound. An old
- * accepted term matters only if the node has acknowledged entries in an election that is still unfinished. Each value
- * is stored twice with a checksum, within one cache line. Thread-safe.
+ * it is as old as the last {@link #force}. An old or lost position is safe, because each is a lower bound. The
+ * accepted term matters only while an election is unfinished. {@link StorageRepairer} suppresses the node's vote if the
+ * file is then damaged or missing, but cannot detect an old one. Each value is stored twice with a checksum, within one
+ * cache line. Thread-safe.
  */
 public final class Watermark implements AutoCloseable
 {

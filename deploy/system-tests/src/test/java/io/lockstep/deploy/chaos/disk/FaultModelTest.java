@@ -43,7 +43,8 @@ class FaultModelTest
             case RECORDING_LOG -> "It must continue `metadata.copy`, and list the terms of the log";
             case RESTORE_MANIFEST -> "It must equal `metadata.copy`";
             case NODE_STATE -> "Its term must fit the watermark's";
-            case WATERMARK, METADATA_COPY -> "It has checksums. An old one is harmless";
+            case WATERMARK -> "It has checksums. An old one is harmless outside an election";
+            case METADATA_COPY -> "It has checksums. An old one is harmless";
             case FOLDER -> DamageKind.EMPTY == damage.kind() ?
                 "A peer has a log" : "A peer's watermark has a later position of this node";
         };
@@ -58,7 +59,8 @@ class FaultModelTest
             case SNAPSHOT -> "The older snapshot is used, or a new one is taken";
             case CATALOG, RECORDING_LOG, RESTORE_MANIFEST -> "It is restored from that copy";
             case NODE_STATE -> "It is written anew, with a later term. One election follows";
-            case WATERMARK, METADATA_COPY -> "It is written anew";
+            case WATERMARK -> "It is written anew. After an unfinished election, the node catches up before it votes";
+            case METADATA_COPY -> "It is written anew";
             case FOLDER -> "The node waits without a vote, and is rebuilt";
         };
     }
