@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends two waits of an election for which Aeron Cluster 1.51 has no timeout. A follower waits for its new leader's
+ * Ends the waits of an election for which Aeron Cluster 1.51 has no timeout. A follower waits for its new leader's
  * commit position, and neither votes nor follows another leader meanwhile. A new leader waits for a quorum to hold its
- * log, even if the others have elected its successor.
+ * log, even if the others have elected its successor. It also waits if it can send but not receive, and its heartbeats
+ * then keep the others from electing a successor.
  * <p>
  * Confined to the consensus module's thread.
  */
@@ -31,13 +32,27 @@ public final class AbandonedTakeoverGuard
     private final CanvassPositionDecoder canvass = new CanvassPositionDecoder();
     private final ElectionInternals election;
     private final long leaderTimeoutNs;
+    private final long takeoverTimeoutNs;
     private long leaderHeardNs;
+    private boolean hasHeardPeer;
+    private long silentSinceNs;
+    private long previousCycleNs;
     private volatile boolean isAwaitingCommit;
 
     private AbandonedTakeoverGuard(final ConsensusModule consensusModule)
     {
         election = new ElectionInternals(consensusModule);
         leaderTimeoutNs = consensusModule.context().leaderHeartbeatTimeoutNs();
+        takeoverTimeoutNs = takeoverTimeoutNs(consensusModule.context());
+    }
+
+    /**
+     * How long a new leader may hear nothing. A follower sends clock probes even while it replays, and acknowledges a
+     * copy as it proceeds. It is silent during a step of its join, which this timeout must outlast.
+     */
+    static long takeoverTimeoutNs(final ConsensusModule.Context context)
+    {
+        return context.leaderHeartbeatTimeoutNs() + JoinTimeoutExtender.MAX_TIMEOUT_NS;
     }
 
     /** Call it before the service container is launched, because the first election starts then. */
@@ -86,6 +101,7 @@ public final class AbandonedTakeoverGuard
             return;
         }
 
+        hasHeardPeer = true;
         next.onFragment(buffer, offset, length, frame);
 
         if (isHeartbeat && ElectionState.FOLLOWER_REPLAY == election.state() && termId == election.leaderTermId())
@@ -103,5 +119,25 @@ public final class AbandonedTakeoverGuard
             LOG.warn("the leader of term {} has fallen silent during its takeover", election.leaderTermId());
             election.canvassAgain("the leader is silent");
         }
+        stepDownIfNoPeerIsHeard();
+    }
+
+    private void stepDownIfNoPeerIsHeard()
+    {
+        final ElectionState state = election.state();
+        final boolean awaitsPeers = election.members().length > 1 &&
+            (ElectionState.LEADER_LOG_REPLICATION == state || ElectionState.LEADER_READY == state);
+        final long nowNs = System.nanoTime();
+        if (hasHeardPeer || !awaitsPeers)
+        {
+            silentSinceNs = nowNs;
+        }
+        // Messages are polled at the start of a duty cycle, so a long cycle says nothing about the peers.
+        else if (previousCycleNs - silentSinceNs > takeoverTimeoutNs)
+        {
+            election.restart("stepping down, because no peer is heard in term " + election.leaderTermId());
+        }
+        hasHeardPeer = false;
+        previousCycleNs = nowNs;
     }
 }

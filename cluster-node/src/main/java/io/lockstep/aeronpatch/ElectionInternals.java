@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.logbuffer.FragmentHandler;
 
 import java.lang.reflect.Field;
@@ -34,6 +35,7 @@ final class ElectionInternals
     private final Field notifiedCommitPosition;
     private final Method recordTerm;
     private final Method changeState;
+    private final Method handleError;
     private final Method announceTerm;
     private final Method requestVote;
     private final Method canvassPosition;
@@ -55,6 +57,7 @@ final class ElectionInternals
             recordTerm = method(
                 election.getType(), "ensureRecordingLogCoherent", long.class, long.class, long.class, long.class);
             changeState = method(election.getType(), "state", ElectionState.class, long.class, String.class);
+            handleError = method(election.getType(), "handleError", long.class, Throwable.class);
             announceTerm = method(election.getType(), "publishNewLeadershipTerm",
                 ClusterMember.class, long.class, long.class, long.class);
             final Class<?>[] parameters = {ExclusivePublication.class, long.class, long.class, long.class, int.class};
@@ -143,6 +146,13 @@ final class ElectionInternals
     {
         call(() -> changeState.invoke(
             election.get(agent), ElectionState.CANVASS, context.clusterClock().timeNanos(), reason));
+    }
+
+    /** Restarts the election in any state, as an event from a message handler does. Aeron logs the reason. */
+    void restart(final String reason)
+    {
+        call(() ->
+            handleError.invoke(election.get(agent), context.clusterClock().timeNanos(), new ClusterEvent(reason)));
     }
 
     /** Tells a member whose log ends in this term who leads. The message carries no commit position. */

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class JoinTimeoutExtender implements Runnable
 {
-    private static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ConsensusModule.Context context;
     private final long leaderTimeoutNs;

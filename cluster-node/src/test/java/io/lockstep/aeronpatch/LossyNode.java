@@ -3,6 +3,7 @@ package io.lockstep.aeronpatch;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
@@ -31,8 +32,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -55,7 +58,7 @@ final class LossyNode
     private final ConsensusModule.Context context;
     private final ElectionInternals election;
     private final LogPositionReader log;
-    private volatile Set<Integer> lostTemplateIds = Set.of();
+    private volatile IntPredicate isLost = (templateId) -> false;
     private volatile int ignoredLeaderId = NONE;
     private volatile boolean isPaused;
     private volatile boolean isResumed;
@@ -74,7 +77,7 @@ final class LossyNode
             final int templateId = header.wrap(buffer, offset).templateId();
             final boolean isIgnoredLeader = NewLeadershipTermDecoder.TEMPLATE_ID == templateId &&
                 ignoredLeaderId == newTerm.wrapAndApplyHeader(buffer, offset, header).leaderMemberId();
-            if (!isIgnoredLeader && !lostTemplateIds.contains(templateId))
+            if (!isIgnoredLeader && !isLost.test(templateId))
             {
                 next.onFragment(buffer, offset, length, frame);
             }
@@ -109,7 +112,40 @@ final class LossyNode
     /** Replaces the types of messages that are lost. */
     void loses(final Integer... templateIds)
     {
-        lostTemplateIds = Set.of(templateIds);
+        isLost = Set.of(templateIds)::contains;
+    }
+
+    /** All other types of messages are lost, until {@link #loses} is called. */
+    void hearsOnly(final Integer... templateIds)
+    {
+        final Set<Integer> heard = Set.of(templateIds);
+        isLost = (templateId) -> !heard.contains(templateId);
+    }
+
+    /** During a takeover, acknowledgements fall short by a length that shrinks with each. Returns that length. */
+    AtomicLong hearsAcksAdvanceByteByByte(final long length) throws Exception
+    {
+        final AtomicLong withheld = new AtomicLong(length);
+        final AppendPositionDecoder ack = new AppendPositionDecoder();
+        final MutableDirectBuffer copy = new ExpandableArrayBuffer();
+        executor(node).run(() -> election.intercept((next) -> (buffer, offset, messageLength, frame) ->
+        {
+            copy.putBytes(0, buffer, offset, messageLength);
+            if (AppendPositionDecoder.TEMPLATE_ID == header.wrap(buffer, offset).templateId() &&
+                isElected() && withheld.get() > 0)
+            {
+                new AppendPositionEncoder().wrap(copy, MessageHeaderDecoder.ENCODED_LENGTH).logPosition(
+                    ack.wrapAndApplyHeader(buffer, offset, header).logPosition() - withheld.decrementAndGet());
+            }
+            next.onFragment(copy, 0, messageLength, frame);
+        }));
+        return withheld;
+    }
+
+    /** A waiting follower repeats its acknowledgement once in each heartbeat interval. */
+    long heartbeatsInTakeoverTimeout()
+    {
+        return AbandonedTakeoverGuard.takeoverTimeoutNs(context) / context.leaderHeartbeatIntervalNs();
     }
 
     /** The node receives the canvass after its next message. */
