@@ -1,9 +1,11 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.Aeron;
+import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
@@ -25,11 +27,14 @@ import org.slf4j.LoggerFactory;
 public final class AbandonedTakeoverGuard
 {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedTakeoverGuard.class);
+    /** No entry ends at or before this position, but a follower takes it for a known commit position. */
+    private static final long EMPTY_COMMIT_POSITION = 1;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
     private final CommitPositionDecoder commit = new CommitPositionDecoder();
     private final CanvassPositionDecoder canvass = new CanvassPositionDecoder();
+    private final AppendPositionDecoder append = new AppendPositionDecoder();
     private final ElectionInternals election;
     private final long leaderTimeoutNs;
     private final long takeoverTimeoutNs;
@@ -101,12 +106,35 @@ public final class AbandonedTakeoverGuard
             return;
         }
 
-        hasHeardPeer = true;
+        if (ElectionState.LEADER_LOG_REPLICATION == state && AppendPositionDecoder.TEMPLATE_ID == templateId &&
+            append.wrapAndApplyHeader(buffer, offset, header).leadershipTermId() < election.leaderTermId())
+        {
+            releaseFromEarlierTerm(append.followerMemberId());
+        }
+        else
+        {
+            hasHeardPeer = true;
+        }
         next.onFragment(buffer, offset, length, frame);
 
         if (isHeartbeat && ElectionState.FOLLOWER_REPLAY == election.state() && termId == election.leaderTermId())
         {
             leaderHeardNs = System.nanoTime();
+        }
+    }
+
+    /**
+     * A follower of release 0.7.0 lacks this guard, and stays in an earlier term of this leader, whose acknowledgements
+     * no longer count. If it waits to replay, a commit position that it has passed makes it canvass. If it waits after
+     * a copy, only this leader's silence does, so its acknowledgements must not put off the timeout.
+     */
+    private void releaseFromEarlierTerm(final int followerId)
+    {
+        final ClusterMember follower = ClusterMember.findMember(election.members(), followerId);
+        // A released follower canvasses instead of acknowledging, and a larger cluster does not count that.
+        if (null != follower && election.members().length <= TakeoverQuorumFilter.MAX_UNFILTERED_MEMBERS)
+        {
+            election.announceCommit(follower, EMPTY_COMMIT_POSITION);
         }
     }
 

@@ -14,6 +14,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.service.Cluster;
+import io.aeron.logbuffer.FragmentHandler;
 import io.lockstep.node.ExchangeNode;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestCluster;
@@ -21,6 +22,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +62,7 @@ final class LossyNode
     private final LogPositionReader log;
     private volatile IntPredicate isLost = (templateId) -> false;
     private volatile int ignoredLeaderId = NONE;
+    private volatile FragmentHandler unguarded;
     private volatile boolean isPaused;
     private volatile boolean isResumed;
     private Consumer<DirectBuffer> receiver;
@@ -79,7 +82,7 @@ final class LossyNode
                 ignoredLeaderId == newTerm.wrapAndApplyHeader(buffer, offset, header).leaderMemberId();
             if (!isIgnoredLeader && !isLost.test(templateId))
             {
-                next.onFragment(buffer, offset, length, frame);
+                (null == unguarded ? next : unguarded).onFragment(buffer, offset, length, frame);
             }
             receiver = (message) -> next.onFragment(message, 0, message.capacity(), frame);
             receiveNow();
@@ -113,6 +116,33 @@ final class LossyNode
     void loses(final Integer... templateIds)
     {
         isLost = Set.of(templateIds)::contains;
+    }
+
+    /** @param isLost tests a message's template id, on the consensus thread. */
+    void losesIf(final IntPredicate isLost)
+    {
+        this.isLost = isLost;
+    }
+
+    /** As in release 0.7.0, no guard sees the messages, and the wait for a commit position has no timeout. */
+    void dropGuards() throws ReflectiveOperationException
+    {
+        final Object guard = read(node, "takeoverGuard");
+        final Field leaderHeardNs = Reflection.field(guard.getClass(), "leaderHeardNs");
+        executor(node).runAfterEachCycle(
+            () -> assertDoesNotThrow(() -> leaderHeardNs.setLong(guard, System.nanoTime())));
+        unguarded = (FragmentHandler)read(read(module, "conductor"), "consensusAdapter");
+    }
+
+    /** The positions that the peers have reported no longer count. Call it on the consensus thread. */
+    void forgetPeerPositions()
+    {
+        Arrays.stream(election.members()).forEach((member) -> member.logPosition(0));
+    }
+
+    void restartElection() throws Exception
+    {
+        executor(node).run(() -> election.restart("for the test"));
     }
 
     /** All other types of messages are lost, until {@link #loses} is called. */

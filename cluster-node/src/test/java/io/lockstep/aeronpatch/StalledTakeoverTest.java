@@ -2,6 +2,11 @@ package io.lockstep.aeronpatch;
 
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.AppendPositionDecoder;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
+import io.aeron.cluster.codecs.CatchupPositionDecoder;
+import io.aeron.cluster.codecs.CommitPositionDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.VoteDecoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
@@ -30,6 +35,9 @@ class StalledTakeoverTest
 {
     private static final int NODES = 3;
     private static final int ACK = AppendPositionDecoder.TEMPLATE_ID;
+    private static final int CANVASS = CanvassPositionDecoder.TEMPLATE_ID;
+    private static final int NEW_TERM = NewLeadershipTermDecoder.TEMPLATE_ID;
+    private static final int COMMIT = CommitPositionDecoder.TEMPLATE_ID;
 
     private TestCluster cluster;
     private TestTrading trading;
@@ -105,6 +113,40 @@ class StalledTakeoverTest
         assertEquals(termId, leader.termId());
     }
 
+    /** The follower acts as one of release 0.7.0. The leader gets its acknowledgements only in its next term. */
+    @ParameterizedTest(name = "it waits in {0}")
+    @EnumSource(names = {"FOLLOWER_REPLAY", "FOLLOWER_LOG_REPLICATION"})
+    void shouldReleaseAnOldFollowerThatWaitsInTheWinnersEarlierTerm(final ElectionState state) throws Exception
+    {
+        follower.dropGuards();
+        if (ElectionState.FOLLOWER_REPLAY == state)
+        {
+            follower.loses(COMMIT);
+            final long position = sendAnOrder();
+            Await.until("the follower has the order", () -> follower.recordedPosition() > position);
+        }
+        else
+        {
+            appendAnOrderThatOnlyTheLeaderHas();
+        }
+        third.loses(NEW_TERM, COMMIT);
+        leader.losesIf((id) -> ACK == id ||
+            CANVASS == id && ElectionState.CANVASS != leader.state() && ElectionState.NOMINATE != leader.state());
+        leader.runOnce(leader::isElected, leader::forgetPeerPositions);
+        electTheLeaderAgain();
+        Await.until("the follower waits", () -> state == follower.state());
+        follower.loses();
+        final long termId = leader.votedTermId();
+        leader.restartElection();
+        Await.until("the leader has won again", () -> leader.votedTermId() > termId && leader.isElected());
+
+        cluster.kill(third.id);
+        // Release 0.7.0 sends no clock probes.
+        leader.hearsOnly(ACK, CANVASS, VoteDecoder.TEMPLATE_ID, CatchupPositionDecoder.TEMPLATE_ID);
+
+        assertTakesCommands();
+    }
+
     private void appendAnOrderThatOnlyTheLeaderHas() throws Exception
     {
         leader.keepQuorum();
@@ -117,9 +159,16 @@ class StalledTakeoverTest
                 Await.until("the follower has left", () -> ElectionState.CANVASS == node.state());
             }
         }
+        sendAnOrder();
+    }
+
+    /** Returns the position at which the leader's log ended before. */
+    private long sendAnOrder()
+    {
         final long position = leader.publishedPosition();
-        trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "not-replicated");
+        trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "before-election");
         Await.until("the leader has the order", () -> leader.recordedPosition() > position);
+        return position;
     }
 
     private void electTheLeaderAgain()
