@@ -1,12 +1,13 @@
 package io.lockstep.settlement;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.json.JsonFactories;
 import io.lockstep.settlement.sink.SinkPosition;
 import io.lockstep.settlement.sink.SinkRunner;
 import io.lockstep.settlement.sink.SinkStatus;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
-import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.List;
 /** The bridge's readiness and {@code /status}. The status server's thread reads only volatile fields. */
 final class BridgeStatusPages
 {
-    private final JsonFactory json = new JsonFactory();
+    private final JsonFactory json = JsonFactories.builder().build();
     private final JournalingAgent tail;
     private final List<SinkRunner> sinks;
     private final AckSender acks;
@@ -78,82 +79,81 @@ final class BridgeStatusPages
         return null != ofAcks || null == operations ? ofAcks : operations.refusal();
     }
 
-    String status() throws IOException
+    String status()
     {
         final StringWriter out = new StringWriter();
         final SinkPosition position = tail.position();
-        try (JsonGenerator generator = json.createGenerator(out))
+        try (JsonGenerator generator = json.createGenerator(ObjectWriteContext.empty(), out))
         {
             generator.writeStartObject();
-            generator.writeBooleanField("ready", null == notReady());
-            generator.writeStringField("chainId", Long.toUnsignedString(position.chainId()));
-            generator.writeObjectFieldStart("tail");
-            generator.writeNumberField("node", tail.node());
-            generator.writeNumberField("eventSeq", position.eventSeq());
-            generator.writeNumberField("position", position.checkpoint().position());
-            generator.writeNumberField("ageMs",
+            generator.writeBooleanProperty("ready", null == notReady());
+            generator.writeStringProperty("chainId", Long.toUnsignedString(position.chainId()));
+            generator.writeObjectPropertyStart("tail");
+            generator.writeNumberProperty("node", tail.node());
+            generator.writeNumberProperty("eventSeq", position.eventSeq());
+            generator.writeNumberProperty("position", position.checkpoint().position());
+            generator.writeNumberProperty("ageMs",
                 0 == tail.receivedMs() ? 0 : System.currentTimeMillis() - tail.receivedMs());
-            generator.writeNumberField("lagMs", tail.lagMs());
-            generator.writeStringField("error", tail.error());
+            generator.writeNumberProperty("lagMs", tail.lagMs());
+            generator.writeStringProperty("error", tail.error());
             generator.writeEndObject();
-            generator.writeObjectFieldStart("journal");
-            generator.writeNumberField("eventSeq", tail.journaledEventSeq());
+            generator.writeObjectPropertyStart("journal");
+            generator.writeNumberProperty("eventSeq", tail.journaledEventSeq());
             generator.writeEndObject();
             for (final SinkRunner sink : sinks)
             {
                 final SinkPosition held = sink.status().position();
-                generator.writeObjectFieldStart(sink.name());
-                generator.writeNumberField("eventSeq", null == held ? 0 : held.eventSeq());
-                generator.writeNumberField("position", null == held ? 0 : held.checkpoint().position());
+                generator.writeObjectPropertyStart(sink.name());
+                generator.writeNumberProperty("eventSeq", null == held ? 0 : held.eventSeq());
+                generator.writeNumberProperty("position", null == held ? 0 : held.checkpoint().position());
                 if (SinkStatus.NO_TRADES != sink.status().tradesEventSeq())
                 {
-                    generator.writeNumberField("tradesEventSeq", sink.status().tradesEventSeq());
-                    generator.writeNumberField(
+                    generator.writeNumberProperty("tradesEventSeq", sink.status().tradesEventSeq());
+                    generator.writeNumberProperty(
                         "takenEventSeq", Math.max(null == held ? 0 : held.eventSeq(), sink.status().takenEventSeq()));
                 }
-                generator.writeNumberField("ageMs", ageMs(sink.status(), position));
-                generator.writeStringField("state", sink.status().state().name());
-                generator.writeStringField("error", sink.status().error());
-                generator.writeNumberField("haltedEventSeq", sink.status().haltedEventSeq());
+                generator.writeNumberProperty("ageMs", ageMs(sink.status(), position));
+                generator.writeStringProperty("state", sink.status().state().name());
+                generator.writeStringProperty("error", sink.status().error());
+                generator.writeNumberProperty("haltedEventSeq", sink.status().haltedEventSeq());
                 if (!sink.status().product().isEmpty())
                 {
-                    generator.writeStringField("store", sink.status().product());
+                    generator.writeStringProperty("store", sink.status().product());
                 }
                 writeGroups(generator, sink.status().groups());
                 generator.writeEndObject();
             }
             if (null != operations)
             {
-                generator.writeObjectFieldStart("operations");
-                generator.writeNumberField("applied", operations.counts().applied());
-                generator.writeNumberField("refused", operations.counts().rejected());
-                generator.writeStringField("state", operations.status().state().name());
-                generator.writeStringField("error", operations.status().error());
+                generator.writeObjectPropertyStart("operations");
+                generator.writeNumberProperty("applied", operations.counts().applied());
+                generator.writeNumberProperty("refused", operations.counts().rejected());
+                generator.writeStringProperty("state", operations.status().state().name());
+                generator.writeStringProperty("error", operations.status().error());
                 generator.writeEndObject();
             }
-            generator.writeNumberField("ackedEventSeq", acks.ackedEventSeq());
-            generator.writeNumberField("ackedAgeMs", acks.ackedAgeMs());
+            generator.writeNumberProperty("ackedEventSeq", acks.ackedEventSeq());
+            generator.writeNumberProperty("ackedAgeMs", acks.ackedAgeMs());
             generator.writeEndObject();
         }
         return out.toString();
     }
 
     private static void writeGroups(final JsonGenerator generator, final List<SinkStatus.Group> groups)
-        throws IOException
     {
         if (groups.isEmpty())
         {
             return;
         }
-        generator.writeObjectFieldStart("tables");
+        generator.writeObjectPropertyStart("tables");
         for (final SinkStatus.Group group : groups)
         {
-            generator.writeObjectFieldStart(group.name());
-            generator.writeNumberField("eventSeq", group.eventSeq());
-            generator.writeStringField("state", group.state().name());
-            generator.writeStringField("error", group.error());
-            generator.writeNumberField("haltedEventSeq", group.haltedEventSeq());
-            generator.writeBooleanField("filling", group.isFilling());
+            generator.writeObjectPropertyStart(group.name());
+            generator.writeNumberProperty("eventSeq", group.eventSeq());
+            generator.writeStringProperty("state", group.state().name());
+            generator.writeStringProperty("error", group.error());
+            generator.writeNumberProperty("haltedEventSeq", group.haltedEventSeq());
+            generator.writeBooleanProperty("filling", group.isFilling());
             generator.writeEndObject();
         }
         generator.writeEndObject();

@@ -1,8 +1,12 @@
 package io.lockstep.benchmarks.load;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 
@@ -20,7 +24,7 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
     private static final int CLIENT_ERRORS = 400;
     private static final int SERVER_ERRORS = 500;
     private static final int OK = 200;
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     /**
      * Parses a JSON response.
@@ -33,7 +37,7 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
         int code = 0;
         String reject = null;
         boolean hasOrder = false;
-        try (JsonParser parser = JSON.createParser(body))
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), body))
         {
             for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
             {
@@ -45,13 +49,17 @@ record HttpReply(boolean isAccepted, int fills, int code, String reject)
                         case "tradeId" -> fills++;
                         case "orderId" -> hasOrder = true;
                         case "code" -> code = parser.getIntValue();
-                        case "reject" -> reject = parser.getText();
+                        case "reject" -> reject = parser.getString();
                         default ->
                         {
                         }
                     }
                 }
             }
+        }
+        catch (final JacksonException ex)
+        {
+            throw JsonErrors.checked(ex);
         }
         if (OK == status && hasOrder)
         {

@@ -1,8 +1,7 @@
 package io.lockstep.benchmarks.load;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.AsyncConnection;
@@ -11,6 +10,11 @@ import io.lockstep.tools.ToolException;
 import io.lockstep.tools.WebSocketClientConnection;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoopGroup;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.net.URI;
@@ -32,7 +36,7 @@ final class WebSocketTransport implements OrderTransport
 {
     private static final String PATH = "/ws-api/v3?returnRateLimits=false";
     private static final long CONNECT_TIMEOUT_MS = 30_000;
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
     private static final String QUANTITY = GatewaySetup.decimal(LoadInstrument.QUANTITY, LoadInstrument.QUANTITY_SCALE);
 
     private final EventLoopGroup group = AsyncConnection.eventLoops(1);
@@ -171,7 +175,7 @@ final class WebSocketTransport implements OrderTransport
     /** Reads only the first two fields, because the gateway writes id and status first. */
     private static long[] idAndStatus(final byte[] answer) throws IOException
     {
-        try (JsonParser parser = JSON.createParser(answer))
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), answer))
         {
             final long[] values = new long[2];
             parser.nextToken();
@@ -185,6 +189,10 @@ final class WebSocketTransport implements OrderTransport
                 values[i] = parser.getLongValue();
             }
             return values;
+        }
+        catch (final JacksonException ex)
+        {
+            throw JsonErrors.checked(ex);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.lockstep.benchmarks.soak;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.benchmarks.plot.Plot;
 import io.lockstep.benchmarks.plot.Unit;
+import io.lockstep.json.JsonNodes;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,17 +44,17 @@ record Dashboard(String title, List<Panel> panels)
 
     static Dashboard read(final Path file) throws IOException
     {
-        final JsonNode dashboard = new ObjectMapper().readTree(file.toFile());
+        final JsonNode dashboard = JsonNodes.read(file);
         final List<Panel> panels = new ArrayList<>();
         for (final JsonNode panel : dashboard.path("panels"))
         {
             final List<Map.Entry<String, String>> targets = new ArrayList<>();
-            panel.path("targets").forEach((target) ->
-                targets.add(Map.entry(target.path("legendFormat").asText(), target.path("expr").asText())));
+            panel.path("targets").forEach((target) -> targets.add(
+                Map.entry(JsonNodes.text(target.path("legendFormat")), JsonNodes.text(target.path("expr")))));
             panels.add(new Panel(
-                panel.path("title").asText(), panel.at("/fieldConfig/defaults/unit").asText(), targets));
+                JsonNodes.text(panel.path("title")), JsonNodes.text(panel.at("/fieldConfig/defaults/unit")), targets));
         }
-        return new Dashboard(dashboard.path("title").asText(), panels);
+        return new Dashboard(JsonNodes.text(dashboard.path("title")), panels);
     }
 
     static String legend(final String pattern, final Map<String, String> labels)

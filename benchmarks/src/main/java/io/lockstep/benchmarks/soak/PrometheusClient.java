@@ -1,7 +1,7 @@
 package io.lockstep.benchmarks.soak;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.json.JsonNodes;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.URI;
@@ -24,7 +24,6 @@ final class PrometheusClient
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final ObjectMapper json = new ObjectMapper();
     private final URI prometheus;
     private final long fromS;
     private final long stepS;
@@ -59,23 +58,24 @@ final class PrometheusClient
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(query)).build(),
             HttpResponse.BodyHandlers.ofString());
-        final JsonNode body = json.readTree(answer.body());
-        if (!"success".equals(body.path("status").asText()))
+        final JsonNode body = JsonNodes.read(answer.body());
+        if (!"success".equals(JsonNodes.text(body.path("status"))))
         {
-            throw new IOException("Prometheus rejected the query " + expression + ": " + body.path("error").asText());
+            throw new IOException(
+                "Prometheus rejected the query " + expression + ": " + JsonNodes.text(body.path("error")));
         }
         final List<Series> found = new ArrayList<>();
         for (final JsonNode each : body.at("/data/result"))
         {
             final Map<String, String> labels = new TreeMap<>();
             each.path("metric").properties().forEach(
-                (label) -> labels.put(label.getKey(), label.getValue().asText()));
+                (label) -> labels.put(label.getKey(), JsonNodes.text(label.getValue())));
             final double[] values = new double[points + 1];
             Arrays.fill(values, Double.NaN);
             for (final JsonNode point : each.path("values"))
             {
-                values[(int)((point.get(0).asLong() - fromS) / stepS)] = Double.parseDouble(
-                    point.get(1).asText().replace("+Inf", "Infinity").replace("-Inf", "-Infinity"));
+                values[(int)((JsonNodes.number(point.get(0)) - fromS) / stepS)] = Double.parseDouble(
+                    JsonNodes.text(point.get(1)).replace("+Inf", "Infinity").replace("-Inf", "-Infinity"));
             }
             found.add(new Series(labels, values));
         }

@@ -1,11 +1,11 @@
 package io.lockstep.benchmarks.jmh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class BenchmarksJarIT
         final List<String> names = new ArrayList<>();
         for (final JsonNode result : new ObjectMapper().readTree(folder.resolve("jmh-result.json").toFile()))
         {
-            names.add(result.get("benchmark").asText().replaceAll(".*\\.", ""));
+            names.add(result.get("benchmark").asString().replaceAll(".*\\.", ""));
             assertTrue(result.at("/primaryMetric/scorePercentiles/99.0").asDouble() > 0, result::toString);
             assertTrue(result.get("secondaryMetrics").has("gc.alloc.rate.norm"), result::toString);
         }

@@ -1,12 +1,16 @@
 package io.lockstep.market;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.SignedHttpClient;
 import io.lockstep.tools.SignedHttpClient.Response;
 import io.lockstep.tools.ToolException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +24,7 @@ final class GatewayClient
     private static final int UNAUTHORISED = 401;
     private static final int SERVER_ERROR = 500;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     private final SignedHttpClient http;
     private final ApiKey admin;
@@ -49,20 +53,24 @@ final class GatewayClient
     {
         final Response response = requireOk("last prices", http.get("/api/v3/ticker/price", ""));
         final Map<String, Double> prices = new HashMap<>();
-        try (JsonParser parser = JSON.createParser(response.body()))
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), response.body()))
         {
             String symbol = "";
             for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
             {
                 if (JsonToken.VALUE_STRING == token && "symbol".equals(parser.currentName()))
                 {
-                    symbol = parser.getText();
+                    symbol = parser.getString();
                 }
                 else if (JsonToken.VALUE_STRING == token && "price".equals(parser.currentName()))
                 {
-                    prices.put(symbol, Double.parseDouble(parser.getText()));
+                    prices.put(symbol, Double.parseDouble(parser.getString()));
                 }
             }
+        }
+        catch (final JacksonException ex)
+        {
+            throw JsonErrors.checked(ex);
         }
         return prices;
     }

@@ -1,11 +1,10 @@
 package io.lockstep.market;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.client.EventTail;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.idle.WakeupGroup;
+import io.lockstep.json.JsonFactories;
 import io.lockstep.net.MediaDrivers;
 import io.lockstep.net.StatusServer;
 import io.lockstep.tools.ApiKey;
@@ -14,6 +13,9 @@ import io.lockstep.util.UncheckedIo;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -38,6 +40,7 @@ final class MarketMaker implements AutoCloseable
     private static final long QUIET_STEP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ACTIVE_STEP_NS = TimeUnit.MILLISECONDS.toNanos(125);
     private static final long CANCEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final JsonFactory JSON_FACTORY = JsonFactories.builder().build();
 
     private final MarketConfiguration configuration;
     private final GatewayClient gateway;
@@ -268,17 +271,17 @@ final class MarketMaker implements AutoCloseable
         return session.isConnected() ? null : "no session with the exchange";
     }
 
-    private String status() throws IOException
+    private String status()
     {
         final StringWriter text = new StringWriter();
-        try (JsonGenerator generator = new JsonFactory().createGenerator(text))
+        try (JsonGenerator generator = JSON_FACTORY.createGenerator(ObjectWriteContext.empty(), text))
         {
             generator.writeStartObject();
             final String reason = notReady();
-            generator.writeBooleanField("ready", null == reason);
+            generator.writeBooleanProperty("ready", null == reason);
             if (null != reason)
             {
-                generator.writeStringField("reason", reason);
+                generator.writeStringProperty("reason", reason);
             }
             describe(generator);
             generator.writeEndObject();
@@ -286,18 +289,18 @@ final class MarketMaker implements AutoCloseable
         return text.toString();
     }
 
-    private void describe(final JsonGenerator generator) throws IOException
+    private void describe(final JsonGenerator generator)
     {
-        generator.writeNumberField("seed", configuration.seed());
-        generator.writeArrayFieldStart("markets");
+        generator.writeNumberProperty("seed", configuration.seed());
+        generator.writeArrayPropertyStart("markets");
         for (final Market market : markets)
         {
             generator.writeString(market.httpSymbol());
         }
         generator.writeEndArray();
-        generator.writeNumberField("steps", null == trading ? 0 : trading.stepCount());
-        generator.writeNumberField("orders", session.orderCount());
-        generator.writeNumberField("refused", session.rejectCount());
-        generator.writeStringField("lastRefusal", session.lastReject().name());
+        generator.writeNumberProperty("steps", null == trading ? 0 : trading.stepCount());
+        generator.writeNumberProperty("orders", session.orderCount());
+        generator.writeNumberProperty("refused", session.rejectCount());
+        generator.writeStringProperty("lastRefusal", session.lastReject().name());
     }
 }

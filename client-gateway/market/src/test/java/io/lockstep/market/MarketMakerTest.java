@@ -1,8 +1,5 @@
 package io.lockstep.market;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.client.ExchangeClient;
 import io.lockstep.client.InstrumentRequest;
 import io.lockstep.sbe.common.InstrumentStatus;
@@ -15,6 +12,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -282,20 +284,20 @@ class MarketMakerTest
     private static List<String> values(final String json, final String name)
     {
         final List<String> values = new ArrayList<>();
-        try (JsonParser parser = JSON.createParser(json))
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json))
         {
             for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
             {
                 if (token.isScalarValue() && name.equals(parser.currentName()))
                 {
-                    values.add(parser.getText());
+                    values.add(parser.getString());
                 }
             }
             return values;
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
-            throw new UncheckedIOException(json, ex);
+            throw new AssertionError(json, ex);
         }
     }
 }

@@ -9,8 +9,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -258,6 +262,20 @@ class ReplayFilesTest
     void shouldNameTheLineAndTheCause(final String text, final String message) throws IOException
     {
         assertRejected(message, write("BTCUSDT.csv", text));
+    }
+
+    @Test
+    void shouldTellADamagedArchiveFromInvalidJson() throws IOException
+    {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(bytes))
+        {
+            // Longer than what is read to detect the format.
+            gzip.write("[1738314000,5,1]\n".repeat(10_000).getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertRejected("is damaged",
+            Files.write(dir.resolve("BTCEUR.json.gz"), Arrays.copyOf(bytes.toByteArray(), bytes.size() - 20)));
     }
 
     @Test

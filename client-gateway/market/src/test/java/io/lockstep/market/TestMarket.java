@@ -1,7 +1,5 @@
 package io.lockstep.market;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.GatewayConfiguration;
 import io.lockstep.gateway.GatewayServer;
 import io.lockstep.testing.Await;
@@ -10,6 +8,8 @@ import io.lockstep.testing.TestPrincipals;
 import io.lockstep.tools.ApiKey;
 import io.lockstep.tools.SignedHttpClient;
 import org.agrona.CloseHelper;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -163,15 +163,8 @@ public final class TestMarket implements AutoCloseable
     {
         final SignedHttpClient.Response response = send(key, method, path, params);
         assertEquals(200, response.status(), response.body());
-        try
-        {
-            return new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS).readerFor(Object.class)
-                .readValue(response.body());
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return new ObjectMapper().readerFor(Object.class).with(DeserializationFeature.USE_LONG_FOR_INTS)
+            .readValue(response.body());
     }
 
     MarketMaker maker()

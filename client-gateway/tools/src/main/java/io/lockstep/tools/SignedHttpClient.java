@@ -1,8 +1,12 @@
 package io.lockstep.tools;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.net.URI;
@@ -25,7 +29,7 @@ public final class SignedHttpClient
     private static final String KEY_HEADER = "X-MBX-APIKEY";
     private static final String CONTENT_TYPE = "Content-Type";
     private static final String LOCKSTEP_ROUTES = "/api/v1/";
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     private final URI url;
     private final Duration responseTimeout;
@@ -57,15 +61,19 @@ public final class SignedHttpClient
         public Map<String, String> fields() throws IOException
         {
             final Map<String, String> fields = new HashMap<>();
-            try (JsonParser parser = JSON.createParser(body))
+            try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), body))
             {
                 for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
                 {
                     if (token.isScalarValue() && null != parser.currentName())
                     {
-                        fields.put(parser.currentName(), parser.getText());
+                        fields.put(parser.currentName(), parser.getString());
                     }
                 }
+            }
+            catch (final JacksonException ex)
+            {
+                throw JsonErrors.checked(ex);
             }
             return fields;
         }

@@ -140,6 +140,12 @@ class SignedHttpClientTest
     }
 
     @Test
+    void shouldThrowACheckedExceptionIfTheBodyIsNotJson()
+    {
+        assertThrows(IOException.class, new Response(502, "<html>")::fields);
+    }
+
+    @Test
     void shouldNotResendAWriteUnlessAskedTo()
     {
         connectionsToBreak = 1;

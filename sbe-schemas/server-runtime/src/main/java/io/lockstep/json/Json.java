@@ -1,17 +1,19 @@
 package io.lockstep.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** Converts between JSON text and plain maps, lists, strings, numbers and booleans. Stateless. */
 public final class Json
@@ -19,7 +21,15 @@ public final class Json
     /** Sentinel for a missing number. */
     public static final long NO_NUMBER = -1;
 
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactories.builder().build();
+    private static final ObjectWriteContext PRETTY = new ObjectWriteContext.Base()
+    {
+        @Override
+        public PrettyPrinter getPrettyPrinter()
+        {
+            return new DefaultPrettyPrinter();
+        }
+    };
 
     private Json()
     {
@@ -33,7 +43,7 @@ public final class Json
      */
     public static Object parse(final String text)
     {
-        try (JsonParser parser = FACTORY.createParser(text))
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text))
         {
             parser.nextToken();
             final Object value = value(parser);
@@ -43,13 +53,9 @@ public final class Json
             }
             return value;
         }
-        catch (final JsonParseException ex)
+        catch (final JacksonException ex)
         {
-            throw new IllegalArgumentException(ex.getOriginalMessage(), ex);
-        }
-        catch (final IOException ex)
-        {
-            throw new IllegalArgumentException(ex.getMessage(), ex);
+            throw new IllegalArgumentException(JsonErrors.describe(ex), ex);
         }
     }
 
@@ -74,19 +80,14 @@ public final class Json
     public static String write(final Object value)
     {
         final StringWriter text = new StringWriter();
-        try (JsonGenerator generator = FACTORY.createGenerator(text))
+        try (JsonGenerator generator = FACTORY.createGenerator(PRETTY, text))
         {
-            generator.useDefaultPrettyPrinter();
             write(generator, value);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
         return text.toString();
     }
 
-    private static Object value(final JsonParser parser) throws IOException
+    private static Object value(final JsonParser parser)
     {
         final JsonToken token = parser.currentToken();
         if (null == token)
@@ -97,7 +98,7 @@ public final class Json
         {
             case START_OBJECT -> object(parser);
             case START_ARRAY -> array(parser);
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT -> JsonParser.NumberType.BIG_INTEGER == parser.getNumberType() ?
                 (Object)parser.getBigIntegerValue() : (Object)parser.getLongValue();
             case VALUE_NUMBER_FLOAT -> parser.getDecimalValue();
@@ -108,7 +109,7 @@ public final class Json
         };
     }
 
-    private static Map<String, Object> object(final JsonParser parser) throws IOException
+    private static Map<String, Object> object(final JsonParser parser)
     {
         final Map<String, Object> fields = new LinkedHashMap<>();
         while (JsonToken.END_OBJECT != parser.nextToken())
@@ -120,7 +121,7 @@ public final class Json
         return fields;
     }
 
-    private static List<Object> array(final JsonParser parser) throws IOException
+    private static List<Object> array(final JsonParser parser)
     {
         final List<Object> items = new ArrayList<>();
         while (JsonToken.END_ARRAY != parser.nextToken())
@@ -130,14 +131,14 @@ public final class Json
         return items;
     }
 
-    private static void write(final JsonGenerator generator, final Object value) throws IOException
+    private static void write(final JsonGenerator generator, final Object value)
     {
         if (value instanceof Map)
         {
             generator.writeStartObject();
             for (final Map.Entry<String, Object> field : asObject(value).entrySet())
             {
-                generator.writeFieldName(field.getKey());
+                generator.writeName(field.getKey());
                 write(generator, field.getValue());
             }
             generator.writeEndObject();

@@ -1,14 +1,14 @@
 package io.lockstep.settlement.export;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lockstep.client.event.EventView;
 import io.lockstep.projection.AuditChanges;
 import io.lockstep.projection.AuditEvent;
 import io.lockstep.projection.CommandNames;
 import io.lockstep.sbe.event.CommandAttributedDecoder;
 import io.lockstep.sbe.event.CommandRejectedDecoder;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Map;
 import java.util.function.Consumer;

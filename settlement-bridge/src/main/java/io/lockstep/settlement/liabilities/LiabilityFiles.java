@@ -1,14 +1,16 @@
 package io.lockstep.settlement.liabilities;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonNodes;
 import org.agrona.collections.Long2LongHashMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -37,10 +39,10 @@ final class LiabilityFiles
     private static final String BALANCE = "[0-9]{1,9},[0-9]{1,18},-?[0-9]{1,19}";
     // Amounts are strings, because many JSON parsers cannot hold 64-bit numbers.
     private static final JsonMapper JSON =
-        JsonMapper.builder().enable(JsonWriteFeature.WRITE_NUMBERS_AS_STRINGS)
+        JsonNodes.mapper().enable(JsonWriteFeature.WRITE_NUMBERS_AS_STRINGS)
         .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
         DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-        .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+        .changeDefaultNullHandling((nulls) -> nulls.withContentNulls(Nulls.FAIL))
         .build();
 
     private LiabilityFiles()
@@ -108,10 +110,10 @@ final class LiabilityFiles
         final ObjectNode published = read(file, Files.readAllBytes(file), ObjectNode.class, problem);
         final JsonNode root = published.remove(ROOT);
         final Liabilities liabilities = read(file, JSON.writeValueAsBytes(published), Liabilities.class, problem);
-        if (null != root && !liabilities.root().equals(root.asText()))
+        if (null != root && !liabilities.root().equals(JsonNodes.text(root)))
         {
             throw new IllegalArgumentException(
-                file + " was changed: its root must be " + liabilities.root() + ", not " + root);
+                file + " was changed: its root must be " + liabilities.root() + ", not " + JsonNodes.write(root));
         }
         return liabilities;
     }
@@ -128,9 +130,13 @@ final class LiabilityFiles
             }
             throw new IllegalArgumentException(file + " " + problem + ": it is empty");
         }
-        catch (final JsonProcessingException ex)
+        catch (final JacksonIOException ex)
         {
-            throw new IllegalArgumentException(file + " " + problem + ": " + ex.getOriginalMessage());
+            throw ex.getCause();
+        }
+        catch (final JacksonException ex)
+        {
+            throw new IllegalArgumentException(file + " " + problem + ": " + JsonErrors.describe(ex));
         }
     }
 

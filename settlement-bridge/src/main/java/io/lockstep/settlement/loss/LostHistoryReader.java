@@ -1,14 +1,16 @@
 package io.lockstep.settlement.loss;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.event.LegType;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.sbe.EventChain;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.Fields;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.MissingNode;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +32,7 @@ final class LostHistoryReader
     private final List<EventStore> stores;
     private final TableStore tables;
     private final RecordWriter record;
-    private final ObjectMapper json = new ObjectMapper();
+    private final ObjectMapper json = JsonNodes.mapper().build();
     private final long sharedTradeId;
     private long lastSeq;
     private long lastHash;
@@ -175,19 +177,19 @@ final class LostHistoryReader
         sources.answersSince(TimeUnit.NANOSECONDS.toMillis(restored.timeNs(sharedSeq)), (stored) ->
         {
             final JsonNode answer = parse(stored.value());
-            final long eventSeq = answer.path("event_seq").asLong();
-            if (answer.path("success").asBoolean() && !answer.path("duplicate").asBoolean() && eventSeq > sharedSeq &&
-                !record.hasRead(eventSeq) &&
-                !restored.isMovement(eventSeq, answer.path("user_id").asLong(), answer.path("request_id").asText()))
+            final long eventSeq = JsonNodes.number(answer.path("event_seq"));
+            final long accountId = JsonNodes.number(answer.path("user_id"));
+            final String requestId = JsonNodes.text(answer.path("request_id"));
+            final boolean isSuccess = JsonNodes.isTrue(answer.path("success"));
+            if (isSuccess && !JsonNodes.isTrue(answer.path("duplicate")) && eventSeq > sharedSeq &&
+                !record.hasRead(eventSeq) && !restored.isMovement(eventSeq, accountId, requestId))
             {
                 movements.put(eventSeq, ledgerRow(answer, stored.timestamp()));
             }
-            if (!answer.path("success").asBoolean() && eventSeq > sharedSeq &&
-                "TransferOut".equals(answer.path("type").asText()))
+            if (!isSuccess && eventSeq > sharedSeq && "TransferOut".equals(JsonNodes.text(answer.path("type"))))
             {
-                record.onRejectedWithdrawal(eventSeq, answer.path("user_id").asLong(),
-                    answer.path("request_id").asText(), answer.path("asset_id").asLong(),
-                    answer.path("amount_raw").asLong());
+                record.onRejectedWithdrawal(eventSeq, accountId, requestId,
+                    JsonNodes.number(answer.path("asset_id")), JsonNodes.number(answer.path("amount_raw")));
             }
         });
         movements.values().forEach(new RowEventEncoder(record::onRebuilt)::balanceChanged);
@@ -202,23 +204,23 @@ final class LostHistoryReader
     {
         try
         {
-            return null == value ? json.missingNode() : json.readTree(value);
+            return null == value ? MissingNode.getInstance() : json.readTree(value);
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             // Not a record of the bridge.
-            return json.missingNode();
+            return MissingNode.getInstance();
         }
     }
 
     private static Fields ledgerRow(final JsonNode answer, final long timeMs)
     {
-        final boolean isDeposit = "TransferIn".equals(answer.path("type").asText());
-        final long units = answer.path("amount_raw").asLong();
-        return Map.<String, Object>of("event_seq", answer.path("event_seq").asLong(), "created_at", timeMs,
+        final boolean isDeposit = "TransferIn".equals(JsonNodes.text(answer.path("type")));
+        final long units = JsonNodes.number(answer.path("amount_raw"));
+        return Map.<String, Object>of("event_seq", JsonNodes.number(answer.path("event_seq")), "created_at", timeMs,
             "event_type", (isDeposit ? LegType.DEPOSIT : LegType.WITHDRAWAL).word(),
-            "user_id", answer.path("user_id").asLong(), "asset_id", answer.path("asset_id").asLong(),
+            "user_id", JsonNodes.number(answer.path("user_id")), "asset_id", JsonNodes.number(answer.path("asset_id")),
             "delta_avail", isDeposit ? units : -units, "delta_frozen", 0,
-            "ref_id", answer.path("request_id").asText())::get;
+            "ref_id", JsonNodes.text(answer.path("request_id")))::get;
     }
 }

@@ -1,16 +1,16 @@
 package io.lockstep.settlement.operations;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 
 /** Encodes a record of {@code balance.operations.results}. Amounts are strings, as in {@code balance.events}. */
 final class AnswerEncoder
 {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     private AnswerEncoder()
     {
@@ -32,51 +32,47 @@ final class AnswerEncoder
         final OperationAnswer answer)
     {
         final ByteArrayOutputStream out = new ByteArrayOutputStream(512);
-        try (JsonGenerator generator = JSON.createGenerator(out))
+        try (JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), out))
         {
             generator.writeStartObject();
             if (null != requestId)
             {
-                generator.writeStringField("request_id", requestId);
+                generator.writeStringProperty("request_id", requestId);
             }
-            generator.writeBooleanField("success", answer.isApplied());
-            generator.writeStringField("message", answer.isApplied() ? "ok" : answer.message());
-            generator.writeStringField("code", answer.code().name());
+            generator.writeBooleanProperty("success", answer.isApplied());
+            generator.writeStringProperty("message", answer.isApplied() ? "ok" : answer.message());
+            generator.writeStringProperty("code", answer.code().name());
             if (null != operation)
             {
-                generator.writeStringField("type", operation.isDeposit() ? "TransferIn" : "TransferOut");
-                generator.writeNumberField("user_id", operation.userId());
-                generator.writeNumberField("asset_id", operation.assetId());
-                generator.writeStringField("amount_raw", Long.toString(operation.amount()));
+                generator.writeStringProperty("type", operation.isDeposit() ? "TransferIn" : "TransferOut");
+                generator.writeNumberProperty("user_id", operation.userId());
+                generator.writeNumberProperty("asset_id", operation.assetId());
+                generator.writeStringProperty("amount_raw", Long.toString(operation.amount()));
             }
             if (answer.isApplied())
             {
-                generator.writeStringField("avail_raw", Long.toString(answer.available()));
-                generator.writeStringField("frozen_raw", Long.toString(answer.held()));
+                generator.writeStringProperty("avail_raw", Long.toString(answer.available()));
+                generator.writeStringProperty("frozen_raw", Long.toString(answer.held()));
             }
             if (answer.isApplied() || answer.isDuplicate())
             {
-                generator.writeBooleanField("duplicate", answer.isDuplicate());
+                generator.writeBooleanProperty("duplicate", answer.isDuplicate());
             }
             if (0 != answer.eventSeq())
             {
-                generator.writeNumberField("event_seq", answer.eventSeq());
+                generator.writeNumberProperty("event_seq", answer.eventSeq());
             }
             if (0 != answer.siteEpoch())
             {
-                generator.writeNumberField("site_epoch", answer.siteEpoch());
+                generator.writeNumberProperty("site_epoch", answer.siteEpoch());
                 if (answer.isApplied() && !operation.isDeposit())
                 {
-                    generator.writeBooleanField("inherited", answer.isInherited());
+                    generator.writeBooleanProperty("inherited", answer.isInherited());
                 }
             }
-            generator.writeNumberField("partition", partition);
-            generator.writeNumberField("offset", offset);
+            generator.writeNumberProperty("partition", partition);
+            generator.writeNumberProperty("offset", offset);
             generator.writeEndObject();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
         return out.toByteArray();
     }

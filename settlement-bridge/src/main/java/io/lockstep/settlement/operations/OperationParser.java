@@ -1,13 +1,16 @@
 package io.lockstep.settlement.operations;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
 import io.lockstep.sbe.common.RejectCode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
@@ -74,9 +77,9 @@ final class OperationParser
             if (JsonToken.START_OBJECT != parser.nextToken())
             {
                 throw malformed("the record: must be a JSON object, not " +
-                    (0 == value.length ? "empty" : shown(parser.getText())));
+                    (0 == value.length ? "empty" : shown(parser.getString())));
             }
-            while (JsonToken.FIELD_NAME == parser.nextToken())
+            while (JsonToken.PROPERTY_NAME == parser.nextToken())
             {
                 final String name = parser.currentName();
                 final JsonToken token = parser.nextToken();
@@ -96,19 +99,20 @@ final class OperationParser
             if (null != parser.nextToken())
             {
                 throw malformed("the record: must end with the JSON object, not go on with " +
-                    shown(parser.getText()));
+                    shown(parser.getString()));
             }
         }
-        catch (final JsonProcessingException ex)
+        catch (final JacksonIOException ex)
+        {
+            // For example, an invalid byte sequence.
+            throw malformed(
+                "the record: must be JSON in UTF-8: " + abbreviated(JsonErrors.describe(ex), 3 * MAX_SHOWN));
+        }
+        catch (final JacksonException ex)
         {
             final long offset = null == ex.getLocation() ? 0 : ex.getLocation().getByteOffset();
             throw malformed("the record: must be JSON; at byte " + Math.max(0, offset) + ": " +
-                abbreviated(ex.getOriginalMessage().replaceFirst(PARSER_SOURCE, ""), 3 * MAX_SHOWN));
-        }
-        catch (final IOException ex)
-        {
-            // For example, an invalid byte sequence.
-            throw malformed("the record: must be JSON in UTF-8: " + abbreviated(ex.getMessage(), 3 * MAX_SHOWN));
+                abbreviated(JsonErrors.describe(ex).replaceFirst(PARSER_SOURCE, ""), 3 * MAX_SHOWN));
         }
     }
 
@@ -116,17 +120,17 @@ final class OperationParser
      * Creates a new factory for each record. A factory caches the field names that it parses, so hostile records could
      * fill the heap through a shared factory.
      */
-    private static JsonParser newParser(final byte[] value) throws IOException
+    private static JsonParser newParser(final byte[] value)
     {
-        return JsonFactory.builder()
+        return JsonFactories.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .build().createParser(value);
+            .disable(JsonFactory.Feature.INTERN_PROPERTY_NAMES)
+            .build().createParser(ObjectReadContext.empty(), value);
     }
 
-    private void parseData(final JsonParser parser) throws IOException
+    private void parseData(final JsonParser parser)
     {
-        while (JsonToken.FIELD_NAME == parser.nextToken())
+        while (JsonToken.PROPERTY_NAME == parser.nextToken())
         {
             final String name = parser.currentName();
             if (JsonToken.VALUE_NULL != parser.nextToken())
@@ -136,9 +140,9 @@ final class OperationParser
         }
     }
 
-    private static String text(final JsonParser parser) throws IOException
+    private static String text(final JsonParser parser)
     {
-        final String text = parser.getText();
+        final String text = parser.getString();
         parser.skipChildren();
         return text;
     }

@@ -1,10 +1,11 @@
 package io.lockstep.settlement.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import org.agrona.collections.Long2LongHashMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import tools.jackson.databind.JsonNode;
 
 import java.util.Arrays;
 import java.util.HashMap;
@@ -133,7 +134,7 @@ final class OperationTopicsCheck
     int onAnswerOfRange(final ConsumerRecord<byte[], byte[]> stored)
     {
         final TopicRecord answer = new TopicRecord(stored, results);
-        if (stream.isInRange(answer.number("event_seq")) && answer.json().path("success").asBoolean())
+        if (stream.isInRange(answer.number("event_seq")) && JsonNodes.isTrue(answer.json().path("success")))
         {
             checkVerdict(answer, restores.isLost(answer.number("event_seq"), stored.timestamp()));
         }
@@ -168,7 +169,7 @@ final class OperationTopicsCheck
         checkVerdict(answer, restores.isLost(answer.number("event_seq"), stored.timestamp()));
 
         long operation = UNREADABLE;
-        if (json.has("type") || json.path("success").asBoolean())
+        if (json.has("type") || JsonNodes.isTrue(json.path("success")))
         {
             final long accountId = answer.number("user_id");
             answer.expectKey(Long.toString(accountId));
@@ -176,8 +177,8 @@ final class OperationTopicsCheck
             {
                 answer.expectPartition(ExpectedLegs.partition(accountId));
             }
-            operation = hash(json.path("request_id").asText(), json.path("type").asText(), accountId,
-                answer.number("asset_id"), json.path("amount_raw").asText());
+            operation = hash(JsonNodes.text(json.path("request_id")), JsonNodes.text(json.path("type")), accountId,
+                answer.number("asset_id"), JsonNodes.text(json.path("amount_raw")));
         }
         countLater(stored, answer.number("event_seq"));
         remember(answer, operation, stored);
@@ -211,14 +212,14 @@ final class OperationTopicsCheck
     private void checkVerdict(final TopicRecord answer, final boolean isLost)
     {
         final JsonNode json = answer.json();
-        final boolean isSuccess = json.path("success").asBoolean();
+        final boolean isSuccess = JsonNodes.isTrue(json.path("success"));
         final long eventSeq = answer.number("event_seq");
         newestSeq = isLost ? newestSeq : Math.max(newestSeq, eventSeq);
-        final boolean hasRejectCode = REJECT_CODES.contains(json.path("code").asText());
+        final boolean hasRejectCode = REJECT_CODES.contains(JsonNodes.text(json.path("code")));
         answer.expectField("success", !hasRejectCode && (isSuccess || json.has("avail_raw")));
         if (!isSuccess)
         {
-            if (!hasRejectCode || json.path("message").asText().isEmpty())
+            if (!hasRejectCode || JsonNodes.text(json.path("message")).isEmpty())
             {
                 answer.fail(hasRejectCode ? "field message" : "field code", "is a reject without a reason");
             }
@@ -227,7 +228,7 @@ final class OperationTopicsCheck
             return;
         }
 
-        final boolean isDuplicate = json.path("duplicate").asBoolean();
+        final boolean isDuplicate = JsonNodes.isTrue(json.path("duplicate"));
         answer.expectField("code", RejectCode.NONE.name());
         answer.expectField("message", "ok");
         answer.expectField("duplicate", isDuplicate);
@@ -246,7 +247,7 @@ final class OperationTopicsCheck
         final ExpectedLegs.Place place = legs.find(ExpectedLegs.id(eventSeq, 0));
         final ExpectedRow leg = null == place ? null : legs.row(place);
         if (null == leg || !Set.of("deposit", "withdraw").contains(leg.text("event_type")) ||
-            !leg.text("ref_id").equals(answer.json().path("request_id").asText()))
+            !leg.text("ref_id").equals(JsonNodes.text(answer.json().path("request_id"))))
         {
             results.nameField("field request_id");
             answer.fail("field event_seq", "names event " + eventSeq + ", which did not apply its request_id");
@@ -295,9 +296,11 @@ final class OperationTopicsCheck
     private static long hash(final JsonNode operation)
     {
         final JsonNode data = operation.path("data");
-        final boolean isDeposit = DEPOSIT_TYPES.contains(operation.path("type").asText().toLowerCase(Locale.ROOT));
-        return hash(data.path("request_id").asText(), isDeposit ? DEPOSIT : WITHDRAWAL, data.path("user_id").asLong(),
-            data.path("asset_id").asLong(), Long.toString(data.path("amount").asLong()));
+        final boolean isDeposit =
+            DEPOSIT_TYPES.contains(JsonNodes.text(operation.path("type")).toLowerCase(Locale.ROOT));
+        return hash(JsonNodes.text(data.path("request_id")), isDeposit ? DEPOSIT : WITHDRAWAL,
+            JsonNodes.number(data.path("user_id")), JsonNodes.number(data.path("asset_id")),
+            Long.toString(JsonNodes.number(data.path("amount"))));
     }
 
     private static long hash(

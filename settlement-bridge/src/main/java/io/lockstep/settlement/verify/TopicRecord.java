@@ -1,16 +1,17 @@
 package io.lockstep.settlement.verify;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.lockstep.json.JsonFactories;
+import io.lockstep.json.JsonNodes;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.MissingNode;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,8 +21,8 @@ import java.util.Map;
 final class TopicRecord
 {
     /** balance.operations is untrusted input, so field names are not cached. */
-    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
-        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+    private static final ObjectMapper JSON = JsonNodes.mapper(JsonFactories.builder()
+        .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         .build()).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     private final ConsumerRecord<byte[], byte[]> record;
@@ -68,7 +69,7 @@ final class TopicRecord
                 final JsonNode value = JSON.readTree(null == record.value() ? new byte[0] : record.value());
                 json = value.isObject() ? value : MissingNode.getInstance();
             }
-            catch (final IOException ex)
+            catch (final JacksonException ex)
             {
                 json = MissingNode.getInstance();
             }
@@ -119,14 +120,14 @@ final class TopicRecord
     void expectField(final String field, final Object value)
     {
         final JsonNode actual = json().get(field);
-        expect("field " + field, null == actual ? null : actual.isTextual() ? '"' + actual.textValue() + '"' :
-            actual.isValueNode() ? actual.asText() : actual.toString(),
+        expect("field " + field, null == actual ? null : actual.isString() ? '"' + actual.stringValue() + '"' :
+            actual.isValueNode() ? JsonNodes.text(actual) : JsonNodes.write(actual),
             null == value ? null : value instanceof String text ? '"' + text + '"' : value.toString());
     }
 
     void expectNoFieldsBut(final Collection<String> fields)
     {
-        json().fieldNames().forEachRemaining((field) ->
+        json().propertyNames().forEach((field) ->
         {
             if (!fields.contains(field))
             {

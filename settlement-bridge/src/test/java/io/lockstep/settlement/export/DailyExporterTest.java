@@ -1,7 +1,5 @@
 package io.lockstep.settlement.export;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.event.UnknownEventException;
 import io.lockstep.sbe.client.CreateAccountDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
@@ -103,8 +103,9 @@ class DailyExporterTest
         for (final String line : lines("order-records-" + DAY + ".jsonl"))
         {
             final JsonNode record = json.readTree(line);
-            told.add(record.at("/OrdrIdData/OrdrId").asText() + ' ' + record.at("/OrdrIdData/EvtTp/Cd").asText() + ' ' +
-                record.at("/OrdrData/InstrData/RmngQty/Unit").decimalValue().stripTrailingZeros().toPlainString());
+            told.add(record.at("/OrdrIdData/OrdrId").asString() + ' ' +
+                record.at("/OrdrIdData/EvtTp/Cd").asString() + ' ' +
+                record.at("/OrdrData/InstrData/RmngQty/Unit").asDecimal().stripTrailingZeros().toPlainString());
             assertTrue(record.at("/OrdrIdData/SeqNb").asLong() > lastSeq);
             lastSeq = record.at("/OrdrIdData/SeqNb").asLong();
         }
@@ -147,9 +148,9 @@ class DailyExporterTest
         final List<String> values = new ArrayList<>();
         for (final JsonNode record : records)
         {
-            if ("2".equals(record.at("/OrdrIdData/OrdrId").asText()))
+            if ("2".equals(record.at("/OrdrIdData/OrdrId").asString()))
             {
-                values.add(record.at(pointer).asText().replace("0.00000", ""));
+                values.add(record.at(pointer).asString().replace("0.00000", ""));
             }
         }
         return values;
@@ -191,8 +192,8 @@ class DailyExporterTest
         final JsonNode report = orderBook(iceberg());
         assertEquals(options,
             ExportOptions.of(ExportTool.read(directory.resolve("order-book-" + DAY + ".json.proof"))));
-        assertEquals("ABCDEFGHIJKLMNOPQR12", report.at("/RptHdr/RptgNtty/LEI").textValue());
-        assertEquals(DAY.toString(), report.at("/RptHdr/RptgPrd/Dt").textValue());
+        assertEquals("ABCDEFGHIJKLMNOPQR12", report.at("/RptHdr/RptgNtty/LEI").stringValue());
+        assertEquals(DAY.toString(), report.at("/RptHdr/RptgPrd/Dt").stringValue());
 
         final JsonNode records = report.at("/OrdrRpt/New/Ordr");
         assertEquals(List.of("NEWO", "PARF", "PARF", "PARF", "REMA", "REME", "REME", "PARF", "CAME"),
@@ -202,7 +203,7 @@ class DailyExporterTest
             "/OrdrData/OrdrPrics/LmtPric/DgtlTknPric/DgtlTknQty/Unit", "50000.00",
             "/OrdrData/OrdrPrics/LmtPric/DgtlTknPric/DgtlTknQty/Idr/DTIShrtNm", "USDT",
             "/OrdrData/OrdrPrics/StopPric/NoPric/Pdg", "NOAP")
-            .forEach((pointer, value) -> assertEquals(value, records.get(1).at(pointer).textValue(), pointer));
+            .forEach((pointer, value) -> assertEquals(value, records.get(1).at(pointer).stringValue(), pointer));
 
         export(DailyExporter.Kind.ORDER_BOOK, iceberg(), DAY.plusDays(1), DAY.plusDays(1));
         assertEquals(List.of(), lines("order-book-" + DAY.plusDays(1) + ".json"));
@@ -217,8 +218,8 @@ class DailyExporterTest
 
         final JsonNode records = orderBook(events).at("/OrdrRpt/New/Ordr");
         assertEquals(1, records.size());
-        assertEquals("REMO", records.at("/0/OrdrIdData/EvtTp/Cd").textValue());
-        assertEquals("1002", records.at("/0/OrdrData/Clnt/AltrnId/Id").textValue());
+        assertEquals("REMO", records.at("/0/OrdrIdData/EvtTp/Cd").stringValue());
+        assertEquals("1002", records.at("/0/OrdrData/Clnt/AltrnId/Id").stringValue());
         assertEquals(List.of(), orderRecords(events));
     }
 
@@ -250,17 +251,17 @@ class DailyExporterTest
         }
         assertEquals(
             List.of("AssetCreated", "AssetCreated", "InstrumentCreated", "AccountCreated", "BalanceChanged", ""),
-            told.stream().map((record) -> record.at("/changes/0/event").asText()).toList());
+            told.stream().map((record) -> record.at("/changes/0/event").asString()).toList());
         final JsonNode account = told.get(3);
-        assertEquals("key-1", account.get("requestedBy").asText());
-        assertEquals("\u00fcber \"quoted\" <b>", account.get("reason").asText());
-        assertEquals("gateway", account.get("principal").asText());
-        assertEquals("CreateAccount", account.get("command").asText());
+        assertEquals("key-1", account.get("requestedBy").asString());
+        assertEquals("\u00fcber \"quoted\" <b>", account.get("reason").asString());
+        assertEquals("gateway", account.get("principal").asString());
+        assertEquals("CreateAccount", account.get("command").asString());
         assertEquals(1001, account.at("/changes/0/accountId").asLong());
         final JsonNode deposit = told.get(4);
         assertTrue(deposit.get("requestedBy").isNull(), "its sender did not say");
-        assertEquals("1.50000000", deposit.at("/changes/0/available").asText());
-        assertEquals("UpdateAccount", told.get(5).get("command").asText());
+        assertEquals("1.50000000", deposit.at("/changes/0/available").asString());
+        assertEquals("UpdateAccount", told.get(5).get("command").asString());
         assertEquals(1, told.get(5).get("orderEvents").asInt());
     }
 

@@ -1,6 +1,5 @@
 package io.lockstep.settlement.loss;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.settlement.TestConfiguration;
 import io.lockstep.settlement.kafka.EmbeddedKafka;
 import io.lockstep.settlement.kafka.KafkaSink;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,15 @@
 package io.lockstep.settlement.operations;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.json.JsonFactories;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.settings.testing.Fuzzer;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -34,7 +37,7 @@ class OperationParserFuzzTest
     private static final Map<String, Boolean> IS_DEPOSIT = Map.of("transferin", true, "transfer_in", true,
         "deposit", true, "transferout", false, "transfer_out", false, "withdraw", false);
     private static final ObjectMapper TREES =
-        new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        JsonNodes.mapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     private final OperationParser reader = new OperationParser();
     private final AtomicInteger accepted = new AtomicInteger();
@@ -76,7 +79,7 @@ class OperationParserFuzzTest
                 it.requestTimeNs() / 1_000_000));
             final JsonNode id = tree.path("data").path("request_id");
             assertTrue(it.requestId().matches("[\\w.:/-]{1,36}"), it.requestId());
-            assertEquals(id, id.isTextual() ? TREES.valueToTree(it.requestId()) : TREES.readTree(it.requestId()));
+            assertEquals(id, id.isString() ? TREES.valueToTree(it.requestId()) : TREES.readTree(it.requestId()));
             return;
         }
         final UnreadableOperationException ex = (UnreadableOperationException)result;
@@ -86,13 +89,13 @@ class OperationParserFuzzTest
                 0, 0, reader.requestId(), null, OperationAnswer.rejected(ex.code(), ex.getMessage(), 0));
         assertTrue(answer.length <= MAX_ANSWER_BYTES, answer.length + " bytes of answer");
         assertFalse(TREES.readTree(answer).get("success").booleanValue());
-        assertEquals(ex.getMessage(), TREES.readTree(answer).get("message").textValue());
+        assertEquals(ex.getMessage(), TREES.readTree(answer).get("message").stringValue());
     }
 
     /** A tree has lost the spelling of a fraction, so such an id is not judged. */
     private static boolean hasValidId(final JsonNode id)
     {
-        return (id.isTextual() || id.isIntegralNumber()) && id.asText().matches("[\\w.:/-]{1,36}");
+        return (id.isString() || id.isIntegralNumber()) && id.asString().matches("[\\w.:/-]{1,36}");
     }
 
     private static JsonNode tree(final byte[] value)
@@ -101,10 +104,11 @@ class OperationParserFuzzTest
         {
             // A shared factory takes the byte 0xFF for padding of a name that it has met before.
             return TREES.readValue(
-                new JsonFactory().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION).createParser(value),
+                JsonFactories.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build()
+                    .createParser(ObjectReadContext.empty(), value),
                 JsonNode.class);
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             return null;
         }
@@ -114,7 +118,7 @@ class OperationParserFuzzTest
     private static List<Object> model(final JsonNode tree)
     {
         final JsonNode data = tree.path("data");
-        final Boolean isDeposit = IS_DEPOSIT.get(tree.path("type").asText().toLowerCase(Locale.ROOT));
+        final Boolean isDeposit = IS_DEPOSIT.get(JsonNodes.text(tree.path("type")).toLowerCase(Locale.ROOT));
         final long userId = number(data.path("user_id"), (1L << 53) - 1);
         final long assetId = number(data.path("asset_id"), 4_096);
         final long amount = number(data.path("amount"), Long.MAX_VALUE);
@@ -126,8 +130,8 @@ class OperationParserFuzzTest
 
     private static long number(final JsonNode node, final long max)
     {
-        final boolean isWhole = (node.isTextual() || node.isIntegralNumber()) && node.asText().matches("[0-9]{1,19}");
-        return isWhole && new BigInteger(node.asText()).compareTo(BigInteger.valueOf(max)) <= 0 ?
-            Long.parseLong(node.asText()) : -1;
+        final boolean isWhole = (node.isString() || node.isIntegralNumber()) && node.asString().matches("[0-9]{1,19}");
+        return isWhole && new BigInteger(node.asString()).compareTo(BigInteger.valueOf(max)) <= 0 ?
+            Long.parseLong(node.asString()) : -1;
     }
 }

@@ -1,8 +1,7 @@
 package io.lockstep.settlement.verify;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lockstep.client.event.EventView;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.sbe.common.BalanceLegDecoder;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.TestConfiguration;
@@ -27,9 +26,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -165,14 +164,7 @@ class TopicVerificationTest
 
     private static ObjectNode parse(final Message message)
     {
-        try
-        {
-            return (ObjectNode)JSON.readTree(message.value);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return (ObjectNode)JSON.readTree(message.value);
     }
 
     private static Consumer<Message> editing(final Consumer<ObjectNode> edit)
@@ -189,7 +181,8 @@ class TopicVerificationTest
     {
         return editing((json) -> json.set(field, JSON.valueToTree(
             json.get(field).isNumber() ? (Object)(json.get(field).asLong() + 1) :
-            json.get(field).isBoolean() ? (Object)!json.get(field).asBoolean() : json.get(field).asText() + "1")));
+            json.get(field).isBoolean() ? (Object)!json.get(field).asBoolean() :
+            JsonNodes.text(json.get(field)) + "1")));
     }
 
     @Test
@@ -220,7 +213,7 @@ class TopicVerificationTest
         final String topic = KafkaTopics.BALANCE_EVENTS;
         final Map<String, Integer> examples = new TreeMap<>();
         IntStream.range(0, topics.messages(topic).size()).forEach((index) ->
-            parse(topics.messages(topic).get(index)).fieldNames().forEachRemaining((f) -> examples.put(f, index)));
+            parse(topics.messages(topic).get(index)).propertyNames().forEach((f) -> examples.put(f, index)));
         assertTrue(examples.keySet().containsAll(Set.of("note", "counterparty_user_id")), examples.toString());
 
         examples.forEach((field, index) ->
@@ -229,13 +222,13 @@ class TopicVerificationTest
             assertNamed(topic, index, "field " + field, editing((json) -> json.remove(field)));
         });
         assertNamed(topic, 0, "field other", editing((json) -> json.put("other", 1)));
-        assertNamed(topic, 0, "field version", editing((json) -> json.put("version", json.get("version").asText())));
+        assertNamed(topic, 0, "field version", editing((json) -> json.put("version", json.get("version").asString())));
     }
 
     @Test
     void shouldFindEveryChangedFieldOfAnAnswer()
     {
-        parse(topics.messages(RESULTS).get(0)).fieldNames().forEachRemaining((field) ->
+        parse(topics.messages(RESULTS).get(0)).propertyNames().forEach((field) ->
         {
             damage(RESULTS, 0, field, editing((json) -> json.remove(field)));
             // A duplicate has no event of its own to contradict it.

@@ -1,6 +1,5 @@
 package io.lockstep.settlement.verify;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.event.EventView;
 import io.lockstep.client.event.LedgerLeg;
 import io.lockstep.client.event.LedgerLegs;
@@ -13,9 +12,8 @@ import io.lockstep.settlement.sink.SettlementConfiguration;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
+import tools.jackson.databind.ObjectMapper;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,15 +62,8 @@ final class VerifiedSystem
     private static Map<String, Object> json(final LedgerLeg leg)
     {
         final String code = EventStreamFixture.BTC == leg.assetId() ? "BTC" : "USDT";
-        try
-        {
-            return JSON.readerForMapOf(Object.class)
-                .readValue(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(leg.assetId(), 8, code), 0));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return JSON.readerForMapOf(Object.class)
+            .readValue(new BalanceEventEncoder().encode(leg, new ReferenceData.Asset(leg.assetId(), 8, code), 0));
     }
 
     private static int partition(final Map<String, Object> leg)

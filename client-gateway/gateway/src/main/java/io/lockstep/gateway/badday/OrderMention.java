@@ -1,11 +1,11 @@
 package io.lockstep.gateway.badday;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ import java.util.Set;
  */
 record OrderMention(long orderId, boolean isClosed, boolean isReplaced)
 {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactories.builder().build();
     private static final Set<String> FINAL_STATUSES =
         Set.of("FILLED", "CANCELED", "EXPIRED", "EXPIRED_IN_MATCH", "REJECTED");
 
@@ -26,7 +26,7 @@ record OrderMention(long orderId, boolean isClosed, boolean isReplaced)
     static List<OrderMention> in(final String json)
     {
         final List<OrderMention> mentions = new ArrayList<>();
-        try (JsonParser parser = FACTORY.createParser(json))
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json))
         {
             for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
             {
@@ -36,15 +36,10 @@ record OrderMention(long orderId, boolean isClosed, boolean isReplaced)
                 }
             }
         }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
         return mentions;
     }
 
     private static void readObject(final JsonParser parser, final boolean isReplaced, final List<OrderMention> mentions)
-        throws IOException
     {
         long orderId = -1;
         boolean isClosed = false;
@@ -61,7 +56,7 @@ record OrderMention(long orderId, boolean isClosed, boolean isReplaced)
             }
             else if (JsonToken.VALUE_STRING == token && ("status".equals(name) || "X".equals(name)))
             {
-                isClosed = FINAL_STATUSES.contains(parser.getText());
+                isClosed = FINAL_STATUSES.contains(parser.getString());
             }
         }
         if (orderId >= 0)

@@ -1,9 +1,12 @@
 package io.lockstep.gateway.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,8 +30,8 @@ public final class FlatJsonParser
     {
     }
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-        .streamReadConstraints(StreamReadConstraints.builder()
+    private static final JsonFactory FACTORY = JsonFactories.builder()
+        .streamReadConstraints(JsonFactories.readConstraints()
             .maxNestingDepth(4).maxStringLength(4096).maxNameLength(128).maxNumberLength(64).build())
         .build();
 
@@ -43,7 +46,7 @@ public final class FlatJsonParser
      */
     public static void read(final byte[] body, final Visitor visitor) throws IOException
     {
-        try (JsonParser parser = FACTORY.createParser(body))
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), body))
         {
             if (JsonToken.START_OBJECT != parser.nextToken())
             {
@@ -51,6 +54,10 @@ public final class FlatJsonParser
             }
             readFields(parser, visitor);
             requireEnd(parser);
+        }
+        catch (final JacksonException ex)
+        {
+            throw JsonErrors.checked(ex);
         }
     }
 
@@ -90,7 +97,7 @@ public final class FlatJsonParser
 
     private static <T> List<T> readList(final String json, final Element<T> element) throws IOException
     {
-        try (JsonParser parser = FACTORY.createParser(json))
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json))
         {
             if (JsonToken.START_ARRAY != parser.nextToken())
             {
@@ -104,11 +111,15 @@ public final class FlatJsonParser
             requireEnd(parser);
             return elements;
         }
+        catch (final JacksonException ex)
+        {
+            throw JsonErrors.checked(ex);
+        }
     }
 
     private static void readFields(final JsonParser parser, final Visitor visitor) throws IOException
     {
-        while (JsonToken.FIELD_NAME == parser.nextToken())
+        while (JsonToken.PROPERTY_NAME == parser.nextToken())
         {
             final String name = parser.currentName();
             final JsonToken token = parser.nextToken();
@@ -143,6 +154,6 @@ public final class FlatJsonParser
         {
             throw new IOException("a string, number, boolean or list of strings is expected");
         }
-        return token.isNumeric() ? Decimals.plain(parser.getText()) : parser.getText();
+        return token.isNumeric() ? Decimals.plain(parser.getString()) : parser.getString();
     }
 }

@@ -1,10 +1,13 @@
 package io.lockstep.gateway.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonpCharacterEscapes;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonpCharacterEscapes;
 
-import java.io.IOException;
 import java.io.StringWriter;
 
 /**
@@ -13,29 +16,13 @@ import java.io.StringWriter;
  */
 public final class JsonWriter
 {
-    private static final JsonFactory FACTORY = new JsonFactory()
-        .disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT)
-        .setCharacterEscapes(JsonpCharacterEscapes.instance());
+    private static final JsonFactory FACTORY = JsonFactories.builder()
+        .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+        .characterEscapes(JsonpCharacterEscapes.instance())
+        .build();
 
     private final StringWriter text = new StringWriter(512);
-    private final JsonGenerator generator;
-
-    private interface Step
-    {
-        void write() throws IOException;
-    }
-
-    public JsonWriter()
-    {
-        try
-        {
-            generator = FACTORY.createGenerator(text);
-        }
-        catch (final IOException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
-    }
+    private final JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text);
 
     public JsonWriter beginObject()
     {
@@ -65,7 +52,7 @@ public final class JsonWriter
 
     public JsonWriter name(final String name)
     {
-        return write(() -> generator.writeFieldName(name));
+        return write(() -> generator.writeName(name));
     }
 
     /** Writes a string; null becomes JSON null. */
@@ -104,7 +91,7 @@ public final class JsonWriter
 
     public JsonWriter field(final String name, final boolean value)
     {
-        return write(() -> generator.writeBooleanField(name, value));
+        return write(() -> generator.writeBooleanProperty(name, value));
     }
 
     /** Writes a decimal field as a string. */
@@ -121,14 +108,14 @@ public final class JsonWriter
         return text.toString();
     }
 
-    private JsonWriter write(final Step step)
+    private JsonWriter write(final Runnable step)
     {
         try
         {
-            step.write();
+            step.run();
             return this;
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             throw new IllegalStateException(ex);
         }

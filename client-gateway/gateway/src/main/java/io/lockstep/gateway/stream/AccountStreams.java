@@ -144,23 +144,23 @@ final class AccountStreams
         final long updateTimeNs = Math.max(list.updateTimeNs(), status.isDone() ? 0 : timeNs);
         queue.add(hub.accountTopics(list.accountId()), (json, times) ->
         {
-            json.writeStringField("e", "listStatus");
-            json.writeNumberField("E", times.of(timeNs));
-            json.writeStringField("s", symbol);
-            json.writeNumberField("g", list.orderListId());
-            json.writeStringField("c", OrderListView.typeName(list.contingencyType()));
-            json.writeStringField("l", status.type());
-            json.writeStringField("L", status.isDone() ? list.statusName() : "EXECUTING");
-            json.writeStringField("r", "NONE");
-            json.writeStringField("C", list.clientListId());
-            json.writeNumberField("T", times.of(updateTimeNs));
-            json.writeArrayFieldStart("O");
+            json.writeStringProperty("e", "listStatus");
+            json.writeNumberProperty("E", times.of(timeNs));
+            json.writeStringProperty("s", symbol);
+            json.writeNumberProperty("g", list.orderListId());
+            json.writeStringProperty("c", OrderListView.typeName(list.contingencyType()));
+            json.writeStringProperty("l", status.type());
+            json.writeStringProperty("L", status.isDone() ? list.statusName() : "EXECUTING");
+            json.writeStringProperty("r", "NONE");
+            json.writeStringProperty("C", list.clientListId());
+            json.writeNumberProperty("T", times.of(updateTimeNs));
+            json.writeArrayPropertyStart("O");
             for (final OrderInfo order : list.orders(times.dialect().listsStopLossFirst()))
             {
                 json.writeStartObject();
-                json.writeStringField("s", symbol);
-                json.writeNumberField("i", order.orderId());
-                json.writeStringField("c", order.clientOrderId());
+                json.writeStringProperty("s", symbol);
+                json.writeNumberProperty("i", order.orderId());
+                json.writeStringProperty("c", order.clientOrderId());
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -173,11 +173,11 @@ final class AccountStreams
         final long timeNs = model.clusterTimeNs();
         queue.add(hub.accountTopics(movement.accountId()), (json, times) ->
         {
-            json.writeStringField("e", "balanceUpdate");
-            json.writeNumberField("E", times.of(timeNs));
-            json.writeStringField("a", asset.code());
-            json.writeStringField("d", Decimals.toText(movement.amount(), asset.scale()));
-            json.writeNumberField("T", times.of(timeNs));
+            json.writeStringProperty("e", "balanceUpdate");
+            json.writeNumberProperty("E", times.of(timeNs));
+            json.writeStringProperty("a", asset.code());
+            json.writeStringProperty("d", Decimals.toText(movement.amount(), asset.scale()));
+            json.writeNumberProperty("T", times.of(timeNs));
         });
     }
 
@@ -188,17 +188,17 @@ final class AccountStreams
         final List<BalanceView> balances = assetIds.stream().map(account::balance).toList();
         queue.add(hub.accountTopics(account.accountId()), (json, times) ->
         {
-            json.writeStringField("e", "outboundAccountPosition");
-            json.writeNumberField("E", times.of(timeNs));
-            json.writeNumberField("u", times.of(updateTimeNs));
-            json.writeArrayFieldStart("B");
+            json.writeStringProperty("e", "outboundAccountPosition");
+            json.writeNumberProperty("E", times.of(timeNs));
+            json.writeNumberProperty("u", times.of(updateTimeNs));
+            json.writeArrayPropertyStart("B");
             for (final BalanceView balance : balances)
             {
                 final Asset asset = data.asset(balance.assetId());
                 json.writeStartObject();
-                json.writeStringField("a", asset.code());
-                json.writeStringField("f", Decimals.toText(balance.available(), asset.scale()));
-                json.writeStringField("l", Decimals.toText(balance.held(), asset.scale()));
+                json.writeStringProperty("a", asset.code());
+                json.writeStringProperty("f", Decimals.toText(balance.available(), asset.scale()));
+                json.writeStringProperty("l", Decimals.toText(balance.held(), asset.scale()));
                 json.writeEndObject();
             }
             json.writeEndArray();

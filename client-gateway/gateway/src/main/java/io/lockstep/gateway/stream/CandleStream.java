@@ -1,14 +1,13 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.gateway.model.candle.Candle;
 import io.lockstep.gateway.model.candle.CandleInterval;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Instrument;
+import tools.jackson.core.JsonGenerator;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -82,37 +81,36 @@ final class CandleStream
     {
         outbox.add(topics, (json, times) ->
         {
-            json.writeStringField("e", "kline");
-            json.writeNumberField("E", times.of(nowNs));
-            json.writeStringField("s", instrument.compactSymbol());
-            json.writeObjectFieldStart("k");
+            json.writeStringProperty("e", "kline");
+            json.writeNumberProperty("E", times.of(nowNs));
+            json.writeStringProperty("s", instrument.compactSymbol());
+            json.writeObjectPropertyStart("k");
             write(json, times, candle, isComplete);
             json.writeEndObject();
         });
     }
 
     private void write(final JsonGenerator json, final Times times, final Candle candle, final boolean isComplete)
-        throws IOException
     {
         final int priceScale = instrument.priceScale();
         final int quantityScale = instrument.quantityScale();
         final int quoteScale = instrument.quote().scale();
-        json.writeNumberField("t", times.of(TimeUnit.MILLISECONDS.toNanos(candle.openTimeMs())));
-        json.writeNumberField("T", times.of(TimeUnit.MILLISECONDS.toNanos(candle.closeTimeMs() + 1) - 1));
-        json.writeStringField("s", instrument.compactSymbol());
-        json.writeStringField("i", interval.code());
-        json.writeNumberField("f", candle.firstTradeId());
-        json.writeNumberField("L", candle.lastTradeId());
-        json.writeStringField("o", Decimals.toText(candle.openPrice(), priceScale));
-        json.writeStringField("c", Decimals.toText(candle.closePrice(), priceScale));
-        json.writeStringField("h", Decimals.toText(candle.highPrice(), priceScale));
-        json.writeStringField("l", Decimals.toText(candle.lowPrice(), priceScale));
-        json.writeStringField("v", Decimals.toText(candle.quantity(), quantityScale));
-        json.writeNumberField("n", candle.count());
-        json.writeBooleanField("x", isComplete);
-        json.writeStringField("q", Decimals.toText(candle.quoteAmount(), quoteScale));
-        json.writeStringField("V", Decimals.toText(candle.takerBuyQuantity(), quantityScale));
-        json.writeStringField("Q", Decimals.toText(candle.takerBuyQuoteAmount(), quoteScale));
-        json.writeStringField("B", "0");
+        json.writeNumberProperty("t", times.of(TimeUnit.MILLISECONDS.toNanos(candle.openTimeMs())));
+        json.writeNumberProperty("T", times.of(TimeUnit.MILLISECONDS.toNanos(candle.closeTimeMs() + 1) - 1));
+        json.writeStringProperty("s", instrument.compactSymbol());
+        json.writeStringProperty("i", interval.code());
+        json.writeNumberProperty("f", candle.firstTradeId());
+        json.writeNumberProperty("L", candle.lastTradeId());
+        json.writeStringProperty("o", Decimals.toText(candle.openPrice(), priceScale));
+        json.writeStringProperty("c", Decimals.toText(candle.closePrice(), priceScale));
+        json.writeStringProperty("h", Decimals.toText(candle.highPrice(), priceScale));
+        json.writeStringProperty("l", Decimals.toText(candle.lowPrice(), priceScale));
+        json.writeStringProperty("v", Decimals.toText(candle.quantity(), quantityScale));
+        json.writeNumberProperty("n", candle.count());
+        json.writeBooleanProperty("x", isComplete);
+        json.writeStringProperty("q", Decimals.toText(candle.quoteAmount(), quoteScale));
+        json.writeStringProperty("V", Decimals.toText(candle.takerBuyQuantity(), quantityScale));
+        json.writeStringProperty("Q", Decimals.toText(candle.takerBuyQuoteAmount(), quoteScale));
+        json.writeStringProperty("B", "0");
     }
 }

@@ -1,6 +1,5 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.model.history.AccountTrade;
@@ -22,8 +21,8 @@ import io.lockstep.sbe.common.SelfTradePrevention;
 import io.lockstep.sbe.common.TimeInForce;
 import io.lockstep.sbe.order.OrderField;
 import io.lockstep.sbe.order.OrderFieldValues;
+import tools.jackson.core.JsonGenerator;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
@@ -91,7 +90,6 @@ final class ExecutionReportWriter
     }
 
     void write(final JsonGenerator json, final Times times, final ReferenceData data, final ExecutionIds ids)
-        throws IOException
     {
         final Instrument instrument = data.instrument(order.instrumentId());
         final Asset feeAsset = null == fill ? null : data.asset(fill.feeAssetId());
@@ -102,54 +100,55 @@ final class ExecutionReportWriter
 
         final boolean isExpired =
             OrderChange.ENDED == change && ExpiryReasonMapper.isExpired(order, times.dialect().expiresOnStatusChange());
-        json.writeStringField("e", "executionReport");
-        json.writeNumberField("E", times.of(report.timeNs()));
-        json.writeStringField("s", instrument.compactSymbol());
-        json.writeStringField(
+        json.writeStringProperty("e", "executionReport");
+        json.writeNumberProperty("E", times.of(report.timeNs()));
+        json.writeStringProperty("s", instrument.compactSymbol());
+        json.writeStringProperty(
             "c", !cancelId.isEmpty() && times.dialect().reportsIdOfCancel() ? cancelId : order.clientOrderId());
-        json.writeStringField("S", order.side().name());
-        json.writeStringField("o", order.orderType().name());
-        json.writeStringField("f", order.timeInForce().name());
+        json.writeStringProperty("S", order.side().name());
+        json.writeStringProperty("o", order.orderType().name());
+        json.writeStringProperty("f", order.timeInForce().name());
         decimal(json, "q", reportedQuantity(times.dialect().countsPreventedQuantity()), quantityScale);
         decimal(json, "p", isPegged() ? 0 : order.price(), priceScale);
         decimal(json, "P", order.stopPrice(), priceScale);
         if (0 != order.trailingDelta())
         {
-            json.writeNumberField("d", order.trailingDelta());
+            json.writeNumberProperty("d", order.trailingDelta());
         }
         if (OrderInfo.NONE != order.trailingTimeNs())
         {
-            json.writeNumberField("D", times.of(order.trailingTimeNs()));
+            json.writeNumberProperty("D", times.of(order.trailingTimeNs()));
         }
         decimal(json, "F", order.displayQuantity(), quantityScale);
-        json.writeNumberField("g", order.orderListId());
-        json.writeStringField("C", isCancel() && !isExpired ? order.clientOrderId() : order.oldClientOrderId());
-        json.writeStringField("x", isExpired ? "EXPIRED" : executionType());
-        json.writeStringField("X", isExpired ? "EXPIRED" : OrderInfo.statusName(status, order.closeReason()));
-        json.writeStringField("r", isExpired ? ExpiryReasonMapper.rejectReason(order) : ExpiryReasonMapper.NO_REJECT);
-        json.writeNumberField("i", order.orderId());
+        json.writeNumberProperty("g", order.orderListId());
+        json.writeStringProperty("C", isCancel() && !isExpired ? order.clientOrderId() : order.oldClientOrderId());
+        json.writeStringProperty("x", isExpired ? "EXPIRED" : executionType());
+        json.writeStringProperty("X", isExpired ? "EXPIRED" : OrderInfo.statusName(status, order.closeReason()));
+        json.writeStringProperty(
+            "r", isExpired ? ExpiryReasonMapper.rejectReason(order) : ExpiryReasonMapper.NO_REJECT);
+        json.writeNumberProperty("i", order.orderId());
         decimal(json, "l", null == fill ? 0 : fill.trade().quantity(), quantityScale);
         decimal(json, "z", order.cumQuantity(), quantityScale);
         decimal(json, "L", null == fill ? 0 : fill.trade().price(), priceScale);
         decimal(json, "n", null == fill ? 0 : fill.fee(), null == feeAsset ? 0 : feeAsset.scale());
-        json.writeStringField("N", null == feeAsset ? null : feeAsset.code());
-        json.writeNumberField("T", times.of(report.timeNs()));
-        json.writeNumberField("t", null == fill ? NO_TRADE : fill.trade().tradeId());
-        json.writeNumberField("I", executionId(ids));
-        json.writeBooleanField("w", isInBook());
-        json.writeBooleanField("m", null != fill && fill.isMaker());
-        json.writeBooleanField("M", false);
-        json.writeNumberField("O", times.of(order.createTimeNs()));
+        json.writeStringProperty("N", null == feeAsset ? null : feeAsset.code());
+        json.writeNumberProperty("T", times.of(report.timeNs()));
+        json.writeNumberProperty("t", null == fill ? NO_TRADE : fill.trade().tradeId());
+        json.writeNumberProperty("I", executionId(ids));
+        json.writeBooleanProperty("w", isInBook());
+        json.writeBooleanProperty("m", null != fill && fill.isMaker());
+        json.writeBooleanProperty("M", false);
+        json.writeNumberProperty("O", times.of(order.createTimeNs()));
         decimal(json, "Z", order.cumQuoteAmount(), quoteScale);
         decimal(json, "Y", null == fill ? 0 : fill.trade().quoteAmount(), quoteScale);
         decimal(json, "Q", order.quoteQuantity(), quoteScale);
         if (OrderInfo.NONE != order.workingTimeNs())
         {
-            json.writeNumberField("W", times.of(order.workingTimeNs()));
+            json.writeNumberProperty("W", times.of(order.workingTimeNs()));
         }
         if (null != order.selfTradePrevention() && SelfTradePrevention.NULL_VAL != order.selfTradePrevention())
         {
-            json.writeStringField("V", order.selfTradePrevention().name());
+            json.writeStringProperty("V", order.selfTradePrevention().name());
         }
         writeOptions(json, instrument);
         writeExpiry(json, instrument, isExpired);
@@ -160,24 +159,24 @@ final class ExecutionReportWriter
         return PegPriceType.NONE != extras.pegPriceType();
     }
 
-    private void writeOptions(final JsonGenerator json, final Instrument instrument) throws IOException
+    private void writeOptions(final JsonGenerator json, final Instrument instrument)
     {
         final OrderFieldValues fields = extras.shownFields();
         for (final OrderField field : OrderField.IN_STREAM)
         {
             if (fields.has(field))
             {
-                json.writeNumberField(field.streamKey, fields.get(field));
+                json.writeNumberProperty(field.streamKey, fields.get(field));
             }
         }
         if (isPegged())
         {
-            json.writeStringField("gP", extras.pegPriceType().name());
+            json.writeStringProperty("gP", extras.pegPriceType().name());
         }
         if (0 != extras.pegOffset())
         {
-            json.writeStringField("gOT", "PRICE_LEVEL");
-            json.writeNumberField("gOV", extras.pegOffset());
+            json.writeStringProperty("gOT", "PRICE_LEVEL");
+            json.writeNumberProperty("gOV", extras.pegOffset());
         }
         if (isPegged() && OrderInfo.NONE != order.price())
         {
@@ -186,11 +185,10 @@ final class ExecutionReportWriter
     }
 
     private void writeExpiry(final JsonGenerator json, final Instrument instrument, final boolean isExpired)
-        throws IOException
     {
         if (isExpired)
         {
-            json.writeStringField("eR", ExpiryReasonMapper.expiryReason(order));
+            json.writeStringProperty("eR", ExpiryReasonMapper.expiryReason(order));
         }
         if (0 != order.preventedQuantity())
         {
@@ -200,14 +198,14 @@ final class ExecutionReportWriter
         {
             final PreventedMatch match = report.preventedMatch();
             final boolean isTaker = match.takerOrderId() == order.orderId();
-            json.writeNumberField("v", match.matchId());
+            json.writeNumberProperty("v", match.matchId());
             decimal(json, "B", isTaker ? match.takerQuantity() : match.makerQuantity(), instrument.quantityScale());
-            json.writeNumberField("u", PreventedMatch.NO_TRADE_GROUP);
-            json.writeNumberField("U", isTaker ? match.makerOrderId() : match.takerOrderId());
-            json.writeStringField("Cs", instrument.compactSymbol());
+            json.writeNumberProperty("u", PreventedMatch.NO_TRADE_GROUP);
+            json.writeNumberProperty("U", isTaker ? match.makerOrderId() : match.takerOrderId());
+            json.writeStringProperty("Cs", instrument.compactSymbol());
             decimal(json, "pl", match.quantity(), instrument.quantityScale());
             decimal(json, "pL", match.price(), instrument.priceScale());
-            json.writeStringField("pY", BigDecimal.valueOf(match.price(), instrument.priceScale())
+            json.writeStringProperty("pY", BigDecimal.valueOf(match.price(), instrument.priceScale())
                 .multiply(BigDecimal.valueOf(match.quantity(), instrument.quantityScale()))
                 .setScale(instrument.quote().scale(), RoundingMode.DOWN).toPlainString());
         }
@@ -221,8 +219,8 @@ final class ExecutionReportWriter
     }
 
     private static void decimal(
-        final JsonGenerator json, final String name, final long mantissa, final int scale) throws IOException
+        final JsonGenerator json, final String name, final long mantissa, final int scale)
     {
-        json.writeStringField(name, Decimals.toText(OrderInfo.NONE == mantissa ? 0 : mantissa, scale));
+        json.writeStringProperty(name, Decimals.toText(OrderInfo.NONE == mantissa ? 0 : mantissa, scale));
     }
 }

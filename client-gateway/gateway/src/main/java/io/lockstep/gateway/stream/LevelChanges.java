@@ -1,13 +1,12 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
 import org.agrona.collections.LongHashSet;
+import tools.jackson.core.JsonGenerator;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,13 +49,13 @@ final class LevelChanges
     }
 
     /** Writes the current quantity at each changed price. */
-    void write(final JsonGenerator json, final Instrument instrument) throws IOException
+    void write(final JsonGenerator json, final Instrument instrument)
     {
-        json.writeNumberField("U", lastUpdateId + 1);
-        json.writeNumberField("u", book.lastUpdateId());
+        json.writeNumberProperty("U", lastUpdateId + 1);
+        json.writeNumberProperty("u", book.lastUpdateId());
         for (final Side side : new Side[]{Side.BUY, Side.SELL})
         {
-            json.writeArrayFieldStart(Side.BUY == side ? "b" : "a");
+            json.writeArrayPropertyStart(Side.BUY == side ? "b" : "a");
             for (final long price : bestFirst(side))
             {
                 final String[] level = {Decimals.toText(price, instrument.priceScale()),

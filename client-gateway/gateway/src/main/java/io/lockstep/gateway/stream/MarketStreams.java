@@ -1,6 +1,5 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BestPrices;
 import io.lockstep.gateway.model.BookView;
@@ -8,8 +7,8 @@ import io.lockstep.gateway.model.history.AggregateTrade;
 import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
+import tools.jackson.core.JsonGenerator;
 
-import java.io.IOException;
 import java.util.List;
 
 /** Publishes the market data streams of one instrument. Confined to the read model's thread. */
@@ -115,12 +114,12 @@ final class MarketStreams
         queue.add(trades, (json, times) ->
         {
             begin(json, "trade", times.of(eventTimeNs));
-            json.writeNumberField("t", trade.tradeId());
-            json.writeStringField("p", Decimals.toText(trade.price(), instrument.priceScale()));
-            json.writeStringField("q", Decimals.toText(trade.quantity(), instrument.quantityScale()));
-            json.writeNumberField("T", times.of(trade.timeNs()));
-            json.writeBooleanField("m", trade.buyerIsMaker());
-            json.writeBooleanField("M", true);
+            json.writeNumberProperty("t", trade.tradeId());
+            json.writeStringProperty("p", Decimals.toText(trade.price(), instrument.priceScale()));
+            json.writeStringProperty("q", Decimals.toText(trade.quantity(), instrument.quantityScale()));
+            json.writeNumberProperty("T", times.of(trade.timeNs()));
+            json.writeBooleanProperty("m", trade.buyerIsMaker());
+            json.writeBooleanProperty("M", true);
         });
     }
 
@@ -135,14 +134,14 @@ final class MarketStreams
             queue.add(aggregateTrades, (json, times) ->
             {
                 begin(json, "aggTrade", times.of(eventTimeNs));
-                json.writeNumberField("a", trade.firstTradeId());
-                json.writeStringField("p", Decimals.toText(trade.price(), instrument.priceScale()));
-                json.writeStringField("q", Decimals.toText(trade.quantity(), instrument.quantityScale()));
-                json.writeNumberField("f", trade.firstTradeId());
-                json.writeNumberField("l", trade.lastTradeId());
-                json.writeNumberField("T", times.of(trade.timeNs()));
-                json.writeBooleanField("m", trade.buyerIsMaker());
-                json.writeBooleanField("M", true);
+                json.writeNumberProperty("a", trade.firstTradeId());
+                json.writeStringProperty("p", Decimals.toText(trade.price(), instrument.priceScale()));
+                json.writeStringProperty("q", Decimals.toText(trade.quantity(), instrument.quantityScale()));
+                json.writeNumberProperty("f", trade.firstTradeId());
+                json.writeNumberProperty("l", trade.lastTradeId());
+                json.writeNumberProperty("T", times.of(trade.timeNs()));
+                json.writeBooleanProperty("m", trade.buyerIsMaker());
+                json.writeBooleanProperty("M", true);
             });
         }
     }
@@ -193,10 +192,10 @@ final class MarketStreams
             lastReferencePrice = price;
             outbox.add(referencePrices, (json, times) ->
             {
-                json.writeStringField("e", StreamKindParser.REFERENCE_PRICE);
-                json.writeStringField("s", instrument.compactSymbol());
-                json.writeStringField("r", 0 == price ? null : Decimals.toText(price, instrument.priceScale()));
-                json.writeNumberField("t", times.of(nowNs));
+                json.writeStringProperty("e", StreamKindParser.REFERENCE_PRICE);
+                json.writeStringProperty("s", instrument.compactSymbol());
+                json.writeStringProperty("r", 0 == price ? null : Decimals.toText(price, instrument.priceScale()));
+                json.writeNumberProperty("t", times.of(nowNs));
             });
         }
     }
@@ -227,20 +226,20 @@ final class MarketStreams
             lastBestPrices = best;
             outbox.add(bestPrices, (json, times) ->
             {
-                json.writeNumberField("u", book.lastUpdateId());
-                json.writeStringField("s", instrument.compactSymbol());
-                json.writeStringField("b", Decimals.toText(best.bidPrice(), instrument.priceScale()));
-                json.writeStringField("B", Decimals.toText(best.bidQuantity(), instrument.quantityScale()));
-                json.writeStringField("a", Decimals.toText(best.askPrice(), instrument.priceScale()));
-                json.writeStringField("A", Decimals.toText(best.askQuantity(), instrument.quantityScale()));
+                json.writeNumberProperty("u", book.lastUpdateId());
+                json.writeStringProperty("s", instrument.compactSymbol());
+                json.writeStringProperty("b", Decimals.toText(best.bidPrice(), instrument.priceScale()));
+                json.writeStringProperty("B", Decimals.toText(best.bidQuantity(), instrument.quantityScale()));
+                json.writeStringProperty("a", Decimals.toText(best.askPrice(), instrument.priceScale()));
+                json.writeStringProperty("A", Decimals.toText(best.askQuantity(), instrument.quantityScale()));
             });
         }
     }
 
-    private void begin(final JsonGenerator json, final String event, final long eventTime) throws IOException
+    private void begin(final JsonGenerator json, final String event, final long eventTime)
     {
-        json.writeStringField("e", event);
-        json.writeNumberField("E", eventTime);
-        json.writeStringField("s", instrument.compactSymbol());
+        json.writeStringProperty("e", event);
+        json.writeNumberProperty("E", eventTime);
+        json.writeStringProperty("s", instrument.compactSymbol());
     }
 }

@@ -1,13 +1,12 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.lockstep.gateway.security.Dialect;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +21,8 @@ final class Outbox
     /** Encodes one stream event. */
     interface Event
     {
-        /** Writes the event's fields into an open JSON object. The output is in memory, so no I/O error occurs. */
-        void write(JsonGenerator json, Times times) throws IOException;
+        /** Writes the event's fields into an open JSON object. */
+        void write(JsonGenerator json, Times times);
     }
 
     /** Builds one JSON array message from events added over several duty cycles. An empty array is not published. */
@@ -73,7 +72,7 @@ final class Outbox
         }
     }
 
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactories.builder().build();
     private static final int TYPICAL_BYTES = 256;
 
     private final StreamHub hub;
@@ -124,15 +123,11 @@ final class Outbox
     private void write(final ByteArrayOutputStream bytes, final Topic topic, final Event event)
     {
         eventCount++;
-        try (JsonGenerator json = FACTORY.createGenerator(bytes))
+        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes))
         {
             json.writeStartObject();
             event.write(json, new Times(topic.timeUnit(), topic.dialect()));
             json.writeEndObject();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
     }
 

@@ -1,12 +1,11 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BookView;
 import io.lockstep.projection.Instrument;
 import io.lockstep.sbe.common.Side;
+import tools.jackson.core.JsonGenerator;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -69,12 +68,12 @@ final class SnapshotStreams
         candles.forEach((stream) -> stream.onSecond(completeMs, nowNs, outbox));
     }
 
-    private void write(final JsonGenerator json, final int limit) throws IOException
+    private void write(final JsonGenerator json, final int limit)
     {
-        json.writeNumberField("lastUpdateId", book.lastUpdateId());
+        json.writeNumberProperty("lastUpdateId", book.lastUpdateId());
         for (final Side side : new Side[]{Side.BUY, Side.SELL})
         {
-            json.writeArrayFieldStart(Side.BUY == side ? "bids" : "asks");
+            json.writeArrayPropertyStart(Side.BUY == side ? "bids" : "asks");
             final List<String[]> texts = new ArrayList<>(limit);
             book.levels(side, limit, (price, quantity) -> texts.add(new String[]{
                 Decimals.toText(price, instrument.priceScale()),

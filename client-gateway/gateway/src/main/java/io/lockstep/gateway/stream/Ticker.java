@@ -1,6 +1,5 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.json.Decimals;
 import io.lockstep.gateway.model.BestPrices;
 import io.lockstep.gateway.model.BookView;
@@ -9,8 +8,8 @@ import io.lockstep.gateway.model.candle.TradeSummary;
 import io.lockstep.gateway.model.history.TradeView;
 import io.lockstep.gateway.stream.Outbox.Times;
 import io.lockstep.projection.Instrument;
+import tools.jackson.core.JsonGenerator;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -59,11 +58,11 @@ final class Ticker
         };
     }
 
-    void write(final JsonGenerator json, final Times times, final long nowNs) throws IOException
+    void write(final JsonGenerator json, final Times times, final long nowNs)
     {
-        json.writeStringField("e", kind.event());
-        json.writeNumberField("E", times.of(nowNs));
-        json.writeStringField("s", instrument.compactSymbol());
+        json.writeStringProperty("e", kind.event());
+        json.writeNumberProperty("E", times.of(nowNs));
+        json.writeStringProperty("s", instrument.compactSymbol());
         switch (kind)
         {
             case SHORT -> writeTotals(json);
@@ -87,54 +86,54 @@ final class Ticker
         return last.isEmpty() ? null : last.get(0);
     }
 
-    private void writeAverage(final JsonGenerator json, final Times times) throws IOException
+    private void writeAverage(final JsonGenerator json, final Times times)
     {
         final TradeView last = lastTrade();
-        json.writeStringField("i", "5m");
-        json.writeStringField("w", trades.averagePrice(instrument));
-        json.writeNumberField("T", null == last ? 0 : times.of(last.timeNs()));
+        json.writeStringProperty("i", "5m");
+        json.writeStringProperty("w", trades.averagePrice(instrument));
+        json.writeNumberProperty("T", null == last ? 0 : times.of(last.timeNs()));
     }
 
-    private void writeChanges(final JsonGenerator json) throws IOException
+    private void writeChanges(final JsonGenerator json)
     {
-        json.writeStringField("p", Decimals.toText(trades.priceChange(), instrument.priceScale()));
-        json.writeStringField("P", trades.priceChangePercent());
-        json.writeStringField("w", trades.averagePrice(instrument));
+        json.writeStringProperty("p", Decimals.toText(trades.priceChange(), instrument.priceScale()));
+        json.writeStringProperty("P", trades.priceChangePercent());
+        json.writeStringProperty("w", trades.averagePrice(instrument));
     }
 
-    private void writeBest(final JsonGenerator json) throws IOException
+    private void writeBest(final JsonGenerator json)
     {
         final int priceScale = instrument.priceScale();
         final int quantityScale = instrument.quantityScale();
         final TradeView last = lastTrade();
-        json.writeStringField("x", Decimals.toText(trades.previousPrice(), priceScale));
-        json.writeStringField("Q", Decimals.toText(null == last ? 0 : last.quantity(), quantityScale));
-        json.writeStringField("b", Decimals.toText(best.bidPrice(), priceScale));
-        json.writeStringField("B", Decimals.toText(best.bidQuantity(), quantityScale));
-        json.writeStringField("a", Decimals.toText(best.askPrice(), priceScale));
-        json.writeStringField("A", Decimals.toText(best.askQuantity(), quantityScale));
+        json.writeStringProperty("x", Decimals.toText(trades.previousPrice(), priceScale));
+        json.writeStringProperty("Q", Decimals.toText(null == last ? 0 : last.quantity(), quantityScale));
+        json.writeStringProperty("b", Decimals.toText(best.bidPrice(), priceScale));
+        json.writeStringProperty("B", Decimals.toText(best.bidQuantity(), quantityScale));
+        json.writeStringProperty("a", Decimals.toText(best.askPrice(), priceScale));
+        json.writeStringProperty("A", Decimals.toText(best.askQuantity(), quantityScale));
     }
 
     /** In a window without trades, all prices equal the previous close. */
-    private void writeTotals(final JsonGenerator json) throws IOException
+    private void writeTotals(final JsonGenerator json)
     {
         final int priceScale = instrument.priceScale();
         final boolean hasTraded = trades.count() > 0;
         final long previousPrice = trades.previousPrice();
-        json.writeStringField("c", Decimals.toText(hasTraded ? trades.closePrice() : previousPrice, priceScale));
-        json.writeStringField("o", Decimals.toText(hasTraded ? trades.openPrice() : previousPrice, priceScale));
-        json.writeStringField("h", Decimals.toText(hasTraded ? trades.highPrice() : previousPrice, priceScale));
-        json.writeStringField("l", Decimals.toText(hasTraded ? trades.lowPrice() : previousPrice, priceScale));
-        json.writeStringField("v", Decimals.toText(trades.quantity(), instrument.quantityScale()));
-        json.writeStringField("q", Decimals.toText(trades.quoteAmount(), instrument.quote().scale()));
+        json.writeStringProperty("c", Decimals.toText(hasTraded ? trades.closePrice() : previousPrice, priceScale));
+        json.writeStringProperty("o", Decimals.toText(hasTraded ? trades.openPrice() : previousPrice, priceScale));
+        json.writeStringProperty("h", Decimals.toText(hasTraded ? trades.highPrice() : previousPrice, priceScale));
+        json.writeStringProperty("l", Decimals.toText(hasTraded ? trades.lowPrice() : previousPrice, priceScale));
+        json.writeStringProperty("v", Decimals.toText(trades.quantity(), instrument.quantityScale()));
+        json.writeStringProperty("q", Decimals.toText(trades.quoteAmount(), instrument.quote().scale()));
     }
 
-    private void writeSpan(final JsonGenerator json, final Times times) throws IOException
+    private void writeSpan(final JsonGenerator json, final Times times)
     {
-        json.writeNumberField("O", times.of(TimeUnit.MILLISECONDS.toNanos(trades.openTimeMs())));
-        json.writeNumberField("C", times.of(TimeUnit.MILLISECONDS.toNanos(trades.closeTimeMs())));
-        json.writeNumberField("F", trades.firstTradeId());
-        json.writeNumberField("L", trades.lastTradeId());
-        json.writeNumberField("n", trades.count());
+        json.writeNumberProperty("O", times.of(TimeUnit.MILLISECONDS.toNanos(trades.openTimeMs())));
+        json.writeNumberProperty("C", times.of(TimeUnit.MILLISECONDS.toNanos(trades.closeTimeMs())));
+        json.writeNumberProperty("F", trades.firstTradeId());
+        json.writeNumberProperty("L", trades.lastTradeId());
+        json.writeNumberProperty("n", trades.count());
     }
 }

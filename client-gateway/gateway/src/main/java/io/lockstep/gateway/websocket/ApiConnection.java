@@ -1,6 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.gateway.api.ApiRequestFilter;
 import io.lockstep.gateway.error.ApiErrors;
 import io.lockstep.gateway.error.ApiException;
@@ -20,6 +19,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import tools.jackson.core.JsonGenerator;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -159,10 +159,10 @@ final class ApiConnection extends WebSocketConnection
         {
             send(ResponseEncoder.of((json) ->
             {
-                json.writeNumberField(SUBSCRIPTION_ID, Integer.parseInt(subscriptionId));
-                json.writeObjectFieldStart("event");
-                json.writeStringField("e", "eventStreamTerminated");
-                json.writeNumberField("E", time(epochMicros.getAsLong()));
+                json.writeNumberProperty(SUBSCRIPTION_ID, Integer.parseInt(subscriptionId));
+                json.writeObjectPropertyStart("event");
+                json.writeStringProperty("e", "eventStreamTerminated");
+                json.writeNumberProperty("E", time(epochMicros.getAsLong()));
                 json.writeEndObject();
             }));
         }
@@ -171,7 +171,7 @@ final class ApiConnection extends WebSocketConnection
     @Override
     void announceShutdown(final ResponseEncoder.Part event)
     {
-        send(ResponseEncoder.notice(event, (json) -> json.writeFieldName("event")));
+        send(ResponseEncoder.notice(event, (json) -> json.writeName("event")));
     }
 
     @Override
@@ -338,7 +338,7 @@ final class ApiConnection extends WebSocketConnection
         reply(message, (json) ->
         {
             json.writeStartObject();
-            json.writeNumberField(SUBSCRIPTION_ID, subscriptionId);
+            json.writeNumberProperty(SUBSCRIPTION_ID, subscriptionId);
             json.writeEndObject();
         });
         byApiKey.add(key.digest(), context().channel(), () -> endKey(key));
@@ -367,12 +367,12 @@ final class ApiConnection extends WebSocketConnection
         (null == wanted ? List.copyOf(subscriptions().keySet()) : List.of(wanted.text())).forEach(this::end);
     }
 
-    private void writeSession(final JsonGenerator json, final boolean hasStream) throws IOException
+    private void writeSession(final JsonGenerator json, final boolean hasStream)
     {
         final boolean isLoggedOn = session.isLoggedOn();
         json.writeStartObject();
-        json.writeStringField("apiKey", isLoggedOn ? session.key().key() : null);
-        json.writeFieldName("authorizedSince");
+        json.writeStringProperty("apiKey", isLoggedOn ? session.key().key() : null);
+        json.writeName("authorizedSince");
         if (isLoggedOn)
         {
             json.writeNumber(time(authorizedUs));
@@ -381,10 +381,10 @@ final class ApiConnection extends WebSocketConnection
         {
             json.writeNull();
         }
-        json.writeNumberField("connectedSince", time(connectedUs));
-        json.writeBooleanField("returnRateLimits", hasRateLimits);
-        json.writeNumberField("serverTime", time(epochMicros.getAsLong()));
-        json.writeBooleanField("userDataStream", hasStream);
+        json.writeNumberProperty("connectedSince", time(connectedUs));
+        json.writeBooleanProperty("returnRateLimits", hasRateLimits);
+        json.writeNumberProperty("serverTime", time(epochMicros.getAsLong()));
+        json.writeBooleanProperty("userDataStream", hasStream);
         json.writeEndObject();
     }
 
@@ -393,13 +393,13 @@ final class ApiConnection extends WebSocketConnection
         return timeUnit.convert(timeUs, TimeUnit.MICROSECONDS);
     }
 
-    private void writeSubscriptions(final JsonGenerator json) throws IOException
+    private void writeSubscriptions(final JsonGenerator json)
     {
         json.writeStartArray();
         for (final String subscriptionId : subscriptions().keySet())
         {
             json.writeStartObject();
-            json.writeNumberField(SUBSCRIPTION_ID, Integer.parseInt(subscriptionId));
+            json.writeNumberProperty(SUBSCRIPTION_ID, Integer.parseInt(subscriptionId));
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -426,9 +426,9 @@ final class ApiConnection extends WebSocketConnection
             {
                 final long nowUs = epochMicros.getAsLong();
                 final long retryAtMs = error.retryAtMs(TimeUnit.MICROSECONDS.toMillis(nowUs));
-                json.writeObjectFieldStart("data");
-                json.writeNumberField("serverTime", time(nowUs));
-                json.writeNumberField("retryAfter", timeUnit.convert(retryAtMs, TimeUnit.MILLISECONDS));
+                json.writeObjectPropertyStart("data");
+                json.writeNumberProperty("serverTime", time(nowUs));
+                json.writeNumberProperty("retryAfter", timeUnit.convert(retryAtMs, TimeUnit.MILLISECONDS));
                 json.writeEndObject();
             }
             json.writeEndObject();
@@ -445,15 +445,15 @@ final class ApiConnection extends WebSocketConnection
         final byte[] bytes = ResponseEncoder.of((json) ->
         {
             ResponseEncoder.id(json, message);
-            json.writeNumberField("status", status);
-            json.writeFieldName(OK == status ? "result" : "error");
+            json.writeNumberProperty("status", status);
+            json.writeName(OK == status ? "result" : "error");
             content.write(json);
             if (null == message ? hasRateLimits : message.wantsRateLimits(hasRateLimits))
             {
                 final JsonWriter limits = new JsonWriter().beginArray();
                 orderCounts.forEach((usage) -> usage.write(limits, true));
                 gate.usedWeight(address).write(limits, true);
-                json.writeFieldName("rateLimits");
+                json.writeName("rateLimits");
                 json.writeRawValue(limits.endArray().toString());
             }
         });

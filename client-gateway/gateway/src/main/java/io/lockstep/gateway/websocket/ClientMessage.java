@@ -1,11 +1,15 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.lockstep.gateway.json.Decimals;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -27,15 +31,15 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
     /** An optional parameter of every request. */
     static final String RATE_LIMITS = "returnRateLimits";
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-        .streamReadConstraints(StreamReadConstraints.builder()
+    private static final JsonFactory FACTORY = JsonFactories.builder()
+        .streamReadConstraints(JsonFactories.readConstraints()
             .maxNestingDepth(8).maxStringLength(4096).maxNameLength(128).maxNumberLength(64).build())
         .build();
 
     /** A request id. It is echoed with its original JSON type: number or string. */
     record Id(String text, boolean isString)
     {
-        void write(final JsonGenerator json) throws IOException
+        void write(final JsonGenerator json)
         {
             if (isString)
             {
@@ -81,13 +85,13 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
         String method = null;
         final Map<String, Value> named = new LinkedHashMap<>();
         final List<Value> listed = new ArrayList<>();
-        try (JsonParser parser = FACTORY.createParser(bytes))
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes))
         {
             if (JsonToken.START_OBJECT != parser.nextToken())
             {
                 throw new IOException("a JSON object is expected");
             }
-            while (JsonToken.FIELD_NAME == parser.nextToken())
+            while (JsonToken.PROPERTY_NAME == parser.nextToken())
             {
                 final String name = parser.currentName();
                 final JsonToken token = parser.nextToken();
@@ -104,6 +108,10 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
                 throw new IOException("one JSON object and nothing after it is expected");
             }
         }
+        catch (final JacksonException ex)
+        {
+            throw JsonErrors.checked(ex);
+        }
         return new ClientMessage(id, method, named, listed);
     }
 
@@ -112,8 +120,8 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
         return switch (token)
         {
             case VALUE_NULL -> null;
-            case VALUE_STRING -> new Id(parser.getText(), true);
-            case VALUE_NUMBER_INT -> new Id(parser.getText(), false);
+            case VALUE_STRING -> new Id(parser.getString(), true);
+            case VALUE_NUMBER_INT -> new Id(parser.getString(), false);
             default -> throw new IOException("id: must be a string, a whole number or null");
         };
     }
@@ -124,7 +132,7 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
         {
             throw new IOException("method: must be a string");
         }
-        return parser.getText();
+        return parser.getString();
     }
 
     private static void params(
@@ -146,7 +154,7 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
             }
             case START_OBJECT ->
             {
-                while (JsonToken.FIELD_NAME == parser.nextToken())
+                while (JsonToken.PROPERTY_NAME == parser.nextToken())
                 {
                     final String name = parser.currentName();
                     if (JsonToken.VALUE_NULL != parser.nextToken() && null != named.put(name, value(parser)))
@@ -168,10 +176,10 @@ record ClientMessage(Id id, String method, Map<String, Value> named, List<Value>
         }
         if (token.isScalarValue())
         {
-            return new Value(parser.getText(), token);
+            return new Value(parser.getString(), token);
         }
         final StringWriter text = new StringWriter();
-        try (JsonGenerator copy = FACTORY.createGenerator(text))
+        try (JsonGenerator copy = FACTORY.createGenerator(ObjectWriteContext.empty(), text))
         {
             copy.copyCurrentStructure(parser);
         }

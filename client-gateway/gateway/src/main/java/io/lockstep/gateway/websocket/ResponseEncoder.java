@@ -1,14 +1,15 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.lockstep.gateway.error.ApiException;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /** Encodes WebSocket responses as JSON. Stateless. */
@@ -17,13 +18,12 @@ final class ResponseEncoder
     /** Writes a part of a response. */
     interface Part
     {
-        /** The output is in memory, so no I/O error occurs. */
-        void write(JsonGenerator json) throws IOException;
+        void write(JsonGenerator json);
     }
 
     static final Part NULL = JsonGenerator::writeNull;
 
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactories.builder().build();
 
     private ResponseEncoder()
     {
@@ -61,13 +61,9 @@ final class ResponseEncoder
     static byte[] write(final Part value)
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
-        try (JsonGenerator json = FACTORY.createGenerator(bytes))
+        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes))
         {
             value.write(json);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
         return bytes.toByteArray();
     }
@@ -79,36 +75,36 @@ final class ResponseEncoder
         {
             json.writeRawValue("");
             json.flush();
-            ((OutputStream)json.getOutputTarget()).write(value.getBytes(StandardCharsets.UTF_8));
+            ((ByteArrayOutputStream)json.streamWriteOutputTarget()).writeBytes(value.getBytes(StandardCharsets.UTF_8));
         };
     }
 
     /** Writes an error in the same format as the HTTP API. */
-    static void error(final JsonGenerator json, final ApiException error) throws IOException
+    static void error(final JsonGenerator json, final ApiException error)
     {
         json.writeStartObject();
         errorFields(json, error);
         json.writeEndObject();
     }
 
-    static void errorFields(final JsonGenerator json, final ApiException error) throws IOException
+    static void errorFields(final JsonGenerator json, final ApiException error)
     {
-        json.writeNumberField("code", error.code());
-        json.writeStringField("msg", error.getMessage());
+        json.writeNumberProperty("code", error.code());
+        json.writeStringProperty("msg", error.getMessage());
         if (null != error.detail())
         {
-            json.writeStringField("detail", error.detail());
+            json.writeStringProperty("detail", error.detail());
         }
         if (null != error.reject())
         {
-            json.writeStringField("reject", error.reject().name());
+            json.writeStringProperty("reject", error.reject().name());
         }
     }
 
     /** Writes the request's id; JSON null if the request had none or could not be parsed. */
-    static void id(final JsonGenerator json, final ClientMessage message) throws IOException
+    static void id(final JsonGenerator json, final ClientMessage message)
     {
-        json.writeFieldName("id");
+        json.writeName("id");
         if (null == message || null == message.id())
         {
             json.writeNull();
@@ -122,6 +118,6 @@ final class ResponseEncoder
     /** The parse error's message, without the location and source excerpt that Jackson appends. */
     static String firstLine(final IOException ex)
     {
-        return ex instanceof JsonProcessingException jackson ? jackson.getOriginalMessage() : ex.getMessage();
+        return ex.getCause() instanceof JacksonException jackson ? JsonErrors.describe(jackson) : ex.getMessage();
     }
 }

@@ -1,6 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
@@ -8,6 +7,7 @@ import io.lockstep.gateway.stream.Subscription;
 import io.lockstep.gateway.stream.Topic;
 import io.lockstep.gateway.websocket.ClientMessage.Value;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import tools.jackson.core.JsonToken;
 
 import java.io.IOException;
 import java.util.HashSet;
@@ -141,7 +141,7 @@ final class StreamConnection extends WebSocketConnection
             announce(name, (json) ->
             {
                 expiry.write(json);
-                json.writeStringField("listenKey", name);
+                json.writeStringProperty("listenKey", name);
             });
         }
     }
@@ -156,8 +156,8 @@ final class StreamConnection extends WebSocketConnection
     {
         send(!isCombined ? ResponseEncoder.of(event) : ResponseEncoder.notice(event, (json) ->
         {
-            json.writeStringField("stream", stream);
-            json.writeFieldName("data");
+            json.writeStringProperty("stream", stream);
+            json.writeName("data");
         }));
     }
 
@@ -339,7 +339,7 @@ final class StreamConnection extends WebSocketConnection
     {
         send(ResponseEncoder.of((json) ->
         {
-            json.writeFieldName("result");
+            json.writeName("result");
             result.write(json);
             ResponseEncoder.id(json, message);
         }));
@@ -349,13 +349,13 @@ final class StreamConnection extends WebSocketConnection
     {
         send(ResponseEncoder.of((json) ->
         {
-            json.writeObjectFieldStart("error");
-            json.writeNumberField("code", code);
-            json.writeStringField("msg", text);
+            json.writeObjectPropertyStart("error");
+            json.writeNumberProperty("code", code);
+            json.writeStringProperty("msg", text);
             json.writeEndObject();
             // Some client libraries expect the error fields at the top level.
-            json.writeNumberField("code", code);
-            json.writeStringField("msg", text);
+            json.writeNumberProperty("code", code);
+            json.writeStringProperty("msg", text);
             ResponseEncoder.id(json, message);
         }));
     }

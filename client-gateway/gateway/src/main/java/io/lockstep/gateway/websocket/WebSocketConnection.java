@@ -380,8 +380,8 @@ abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocket
         final long time = timeUnit.convert(System.currentTimeMillis(), TimeUnit.MILLISECONDS);
         return (json) ->
         {
-            json.writeStringField("e", type);
-            json.writeNumberField("E", time);
+            json.writeStringProperty("e", type);
+            json.writeNumberProperty("E", time);
         };
     }
 

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.order.OpenOrdersResource;
 import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.error.ApiException;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -115,7 +115,7 @@ class AnswerCostTest
 
         assertEquals(
             http.cluster.referenceData().instruments().stream().map(Instrument::compactSymbol).toList(),
-            tickers.findValuesAsText("symbol"));
+            tickers.findValuesAsString("symbol"));
         assertEquals(MARKETS / 32, http.cluster.reads.get() - readsBefore);
     }
 
@@ -146,7 +146,7 @@ class AnswerCostTest
             final String page = large.signed("GET", "/api/v3/openOrders", "fromOrderId=7&limit=2", large.alice).body();
 
             assertTrue(all.contains("100001 orders are open, and an answer holds 100000"), all);
-            assertEquals(List.of("7", "8"), JSON.readTree(page).findValuesAsText("orderId"));
+            assertEquals(List.of("7", "8"), JSON.readTree(page).findValuesAsString("orderId"));
         }
     }
 

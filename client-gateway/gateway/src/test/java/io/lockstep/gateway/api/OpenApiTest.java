@@ -1,8 +1,5 @@
 package io.lockstep.gateway.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.lockstep.gateway.api.order.OrderRoutesTest;
@@ -33,6 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -75,13 +76,13 @@ class OpenApiTest
     {
         String exampleQuery()
         {
-            return described.path("x-example").asText();
+            return described.path("x-example").asString();
         }
 
         /** The permission that a key needs; null when anybody may ask. */
         String permission()
         {
-            return described.has("security") ? described.at("/security/0/apiKey/0").asText() : null;
+            return described.has("security") ? described.at("/security/0/apiKey/0").asString() : null;
         }
 
         boolean isSigned()
@@ -102,7 +103,7 @@ class OpenApiTest
         {
             return MAPPER.readTree(OpenApiDocument.text());
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(ex);
         }
@@ -119,7 +120,7 @@ class OpenApiTest
 
     static JsonNode resolve(final JsonNode reference)
     {
-        return reference.has("$ref") ? DOCUMENT.at(reference.get("$ref").asText().substring(1)) : reference;
+        return reference.has("$ref") ? DOCUMENT.at(reference.get("$ref").asString().substring(1)) : reference;
     }
 
     @BeforeEach
@@ -226,14 +227,14 @@ class OpenApiTest
     {
         final String created = http.send("POST", "/api/v3/userDataStream", "alice", null, null).body();
         final String example = operation.exampleQuery().replace(
-            "LISTEN_KEY", MAPPER.readTree(created).get("listenKey").asText());
+            "LISTEN_KEY", MAPPER.readTree(created).get("listenKey").asString());
         for (final JsonNode reference : operation.described().path("parameters"))
         {
             final JsonNode parameter = resolve(reference);
-            final String name = parameter.path("name").asText();
+            final String name = parameter.path("name").asString();
             if (parameter.has("example") && !Pattern.compile("\\b" + name + "=").matcher(example).find())
             {
-                final String value = URLEncoder.encode(parameter.get("example").asText(), StandardCharsets.UTF_8);
+                final String value = URLEncoder.encode(parameter.get("example").asString(), StandardCharsets.UTF_8);
                 final HttpResponse<String> response =
                     ask(operation, example + (example.isEmpty() ? "" : "&") + name + '=' + value);
                 if (200 == response.statusCode())

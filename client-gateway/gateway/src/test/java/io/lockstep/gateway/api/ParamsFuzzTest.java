@@ -1,12 +1,12 @@
 package io.lockstep.gateway.api;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.error.ApiException;
 import io.lockstep.gateway.http.RawRequest;
 import io.lockstep.gateway.security.SignedPayload;
 import io.lockstep.settings.testing.Fuzzer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.URLDecoder;

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ class ReleasedDocumentsTest
     {
         if (node.has("$ref"))
         {
-            collect(document, document.at(node.get("$ref").asText().substring(1)), path, promises);
+            collect(document, document.at(node.get("$ref").asString().substring(1)), path, promises);
         }
         else if (node.isArray())
         {
@@ -70,7 +70,7 @@ class ReleasedDocumentsTest
         }
         else if (node.isObject())
         {
-            final String named = node.has("in") ? path + ' ' + node.path("name").asText() : path;
+            final String named = node.has("in") ? path + ' ' + node.path("name").asString() : path;
             promises.add(named);
             node.properties().stream().filter((field) -> !field.getKey().startsWith("example")).forEach((field) ->
                 collect(document, field.getValue(),
@@ -78,7 +78,7 @@ class ReleasedDocumentsTest
         }
         else if (path.matches(".* (type|enum|const|address)"))
         {
-            promises.add(path + ' ' + node.asText());
+            promises.add(path + ' ' + node.asString());
         }
     }
 }

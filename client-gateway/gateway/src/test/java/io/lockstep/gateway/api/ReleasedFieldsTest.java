@@ -1,8 +1,5 @@
 package io.lockstep.gateway.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.gateway.api.order.OrderBatchTest;
 import io.lockstep.gateway.api.order.OrderRoutesTest;
 import io.lockstep.gateway.cluster.FillReport;
@@ -11,6 +8,10 @@ import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -112,14 +113,14 @@ class ReleasedFieldsTest
 
     private static void read(final String route, final String body, final Set<String> fields) throws IOException
     {
-        try (JsonParser parser = new JsonFactory().createParser(body))
+        try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), body))
         {
             for (JsonToken token = parser.nextToken(); null != token; token = parser.nextToken())
             {
-                if (JsonToken.FIELD_NAME == token)
+                if (JsonToken.PROPERTY_NAME == token)
                 {
                     fields.add(route + ' ' +
-                        parser.getParsingContext().pathAsPointer().toString().replaceAll("/\\d+(?=/|$)", "/0"));
+                        parser.streamReadContext().pathAsPointer().toString().replaceAll("/\\d+(?=/|$)", "/0"));
                 }
             }
         }

@@ -1,10 +1,10 @@
 package io.lockstep.gateway.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.gateway.api.OpenApiTest.Operation;
 import io.lockstep.settings.testing.ManualTable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,12 +56,12 @@ class RouteTablesTest
     private static Stream<Operation> tagged(final String tags)
     {
         return OpenApiTest.operations().stream()
-            .filter((route) -> route.described().at("/tags/0").asText().matches(tags));
+            .filter((route) -> route.described().at("/tags/0").asString().matches(tags));
     }
 
     private static String summary(final Operation route)
     {
-        return route.described().get("summary").asText();
+        return route.described().get("summary").asString();
     }
 
     private static String weight(final Operation route)
@@ -81,11 +81,11 @@ class RouteTablesTest
         for (final JsonNode reference : route.described().get("parameters"))
         {
             final JsonNode parameter = OpenApiTest.resolve(reference);
-            final String name = parameter.get("name").asText();
+            final String name = parameter.get("name").asString();
             if (!COMMON.contains(name))
             {
                 final List<String> values = new ArrayList<>();
-                parameter.at("/schema/enum").forEach((value) -> values.add(value.asText()));
+                parameter.at("/schema/enum").forEach((value) -> values.add(value.asString()));
                 cells.add((parameter.path("required").asBoolean() ? "**`%s`**" : "`%s`").formatted(name) +
                     (values.isEmpty() ? "" : " (" + String.join(", ", values) + ")"));
             }

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.badday;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.badday.Fault.Occasion;
 import io.lockstep.gateway.error.ApiException;
@@ -10,6 +8,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.util.NetUtil;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ class BadDayTest
         }
         final List<String> faults = new ArrayList<>();
         report(day).get("injected").forEach((one) -> faults.add(
-            one.get("fault").asText() + ' ' + one.get("at").asText() + ' ' + one.get("effect").asText()));
+            one.get("fault").asString() + ' ' + one.get("at").asString() + ' ' + one.get("effect").asString()));
         return faults;
     }
 

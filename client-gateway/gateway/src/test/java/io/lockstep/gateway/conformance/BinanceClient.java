@@ -1,11 +1,11 @@
 package io.lockstep.gateway.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.lockstep.gateway.websocket.SocketClient;
 import org.agrona.CloseHelper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -151,7 +151,7 @@ final class BinanceClient implements AutoCloseable
     private static JsonNode typed(final String name, final String value)
     {
         final boolean isLiteral = value.matches("-?\\d+|true|false|\\[.*]") && !name.matches(STRING_PARAMETER);
-        return isLiteral ? Response.parse(value) : TextNode.valueOf(value);
+        return isLiteral ? Response.parse(value) : StringNode.valueOf(value);
     }
 
     private static String encode(final String value)

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.conformance;
 
-import com.fasterxml.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.IntNode;
 
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.lockstep.gateway.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -21,10 +21,10 @@ final class JsonPattern
         "null", JsonNode::isNull,
         "int", JsonNode::isIntegralNumber,
         "bool", JsonNode::isBoolean,
-        "str", (node) -> node.isTextual() && !node.asText().isEmpty(),
+        "str", (node) -> node.isString() && !node.asString().isEmpty(),
         "dec", JsonPattern::isDecimal,
-        "ms", (node) -> node.isIntegralNumber() && 13 == node.asText().length(),
-        "us", (node) -> node.isIntegralNumber() && 16 == node.asText().length());
+        "ms", (node) -> node.isIntegralNumber() && 13 == node.asString().length(),
+        "us", (node) -> node.isIntegralNumber() && 16 == node.asString().length());
 
     private record Elements(List<Object> patterns)
     {
@@ -141,22 +141,22 @@ final class JsonPattern
         }
         if (word.startsWith("$"))
         {
-            return node.asText().equals(variables.computeIfAbsent(word, (name) -> node.asText()));
+            return node.asString().equals(variables.computeIfAbsent(word, (name) -> node.asString()));
         }
         if (word.matches("-?\\d+|true|false"))
         {
-            return !node.isTextual() && node.asText().equals(word);
+            return !node.isString() && node.asString().equals(word);
         }
         if (word.matches(DECIMAL))
         {
-            return isDecimal(node) && 0 == new BigDecimal(word).compareTo(new BigDecimal(node.asText()));
+            return isDecimal(node) && 0 == new BigDecimal(word).compareTo(new BigDecimal(node.asString()));
         }
-        return node.isTextual() && node.asText().equals(word.replaceAll("^\"|\"$", ""));
+        return node.isString() && node.asString().equals(word.replaceAll("^\"|\"$", ""));
     }
 
     private static boolean isDecimal(final JsonNode node)
     {
-        return node.isTextual() && node.asText().matches(DECIMAL);
+        return node.isString() && node.asString().matches(DECIMAL);
     }
 
     private Object parseValue()

@@ -1,9 +1,9 @@
 package io.lockstep.gateway.conformance;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A response or a stream message.
@@ -21,9 +21,9 @@ record Response(int status, JsonNode body, JsonNode envelope)
         {
             return MAPPER.readTree(text);
         }
-        catch (final JsonProcessingException ex)
+        catch (final JacksonException ex)
         {
-            return TextNode.valueOf(text);
+            return StringNode.valueOf(text);
         }
     }
 

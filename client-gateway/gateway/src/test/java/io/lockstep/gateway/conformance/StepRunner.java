@@ -1,8 +1,8 @@
 package io.lockstep.gateway.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.gateway.conformance.ConformanceExchange.Gateway;
 import org.agrona.CloseHelper;
+import tools.jackson.databind.JsonNode;
 
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -134,7 +134,7 @@ final class StepRunner implements AutoCloseable
         if (null != name)
         {
             final JsonNode body = response.body();
-            variables.put(name, body.path(body.has("orderId") ? "orderId" : "orderListId").asText());
+            variables.put(name, body.path(body.has("orderId") ? "orderId" : "orderListId").asString());
         }
         return response;
     }
@@ -227,7 +227,7 @@ final class StepRunner implements AutoCloseable
     private Signer createReadOnlyKey()
     {
         final JsonNode key = createKey("permissions=READ");
-        return Signer.hmac(key.path("apiKey").asText(), key.path("secret").asText());
+        return Signer.hmac(key.path("apiKey").asString(), key.path("secret").asString());
     }
 
     private Signer createKeyPair(final String algorithm)
@@ -237,7 +237,7 @@ final class StepRunner implements AutoCloseable
             final KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
             final String publicKey = Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
             final JsonNode key = createKey("permissions=READ,TRADE publicKey=" + publicKey);
-            return Signer.asymmetric(key.path("apiKey").asText(), pair.getPrivate());
+            return Signer.asymmetric(key.path("apiKey").asString(), pair.getPrivate());
         }
         catch (final NoSuchAlgorithmException ex)
         {
@@ -250,7 +250,7 @@ final class StepRunner implements AutoCloseable
         final Response response =
             request("admin POST /api/v1/admin/api-keys accountId=$me clientOrderIdRule=BINANCE " + options);
         assertEquals(200, response.status(), () -> "a new key: " + response);
-        variables.put("$key", response.body().path("apiKey").asText());
+        variables.put("$key", response.body().path("apiKey").asString());
         return response.body();
     }
 

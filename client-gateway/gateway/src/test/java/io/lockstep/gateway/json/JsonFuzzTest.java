@@ -1,12 +1,14 @@
 package io.lockstep.gateway.json;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.settings.testing.Fuzzer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -28,8 +30,9 @@ class JsonFuzzTest
         "0", "9", ".", "-", "e", "E+", "e-30", "e31", "e2147483647", "e-2147483648", "9223372036854775807",
         "9223372036854775808"};
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
-    private static final ObjectMapper MAPPER = new ObjectMapper()
-        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final ObjectMapper MAPPER = JsonNodes.mapper()
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+        .build();
 
     @ParameterizedTest
     @ValueSource(ints = {0, 8, 18})
@@ -116,7 +119,7 @@ class JsonFuzzTest
             // Valid JSON, with an exponent beyond BigDecimal.
             return;
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             assertTrue(null == fields || ex.getCause() instanceof NumberFormatException, ex::toString);
             return;
@@ -142,7 +145,7 @@ class JsonFuzzTest
                 final JsonNode value = node.isArray() ? node.get(i) : node;
                 final String text = field.values().get(i);
                 assertTrue(value.isNumber() ? 0 == value.decimalValue().compareTo(new BigDecimal(text)) :
-                    value.isValueNode() && value.asText().equals(text), text);
+                    value.isValueNode() && value.asString().equals(text), text);
             }
         });
     }

@@ -1,6 +1,5 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.ReadModel;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +72,7 @@ class SlicedMarketTaskTest implements Subscription.Reader
         assertTrue(TimeUnit.NANOSECONDS.toMillis(nowNs) >= 999 + MARKETS / SlicedMarketTask.MAX_SLICE_EVENTS);
         assertEquals(
             IntStream.rangeClosed(1, MARKETS).mapToObj((id) -> "M" + id).toList(),
-            new ObjectMapper().readTree(messages.get(0)).findValuesAsText("s"));
+            new ObjectMapper().readTree(messages.get(0)).findValuesAsString("s"));
     }
 
     private void subscribe(final String name)

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.stream;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.event.EventView;
 import io.lockstep.gateway.json.ExecutionIds;
 import io.lockstep.gateway.model.EventScript;
@@ -24,8 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -138,7 +138,7 @@ class StreamPublisherTest
         {
             return JSON.readTree(message);
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(message, ex);
         }
@@ -188,7 +188,7 @@ class StreamPublisherTest
         {
             final OrderInfo order = model.order(orderId);
             final String where = "seed " + seed + ' ' + reports;
-            final List<String> statuses = reports.stream().map((report) -> report.get("X").asText()).toList();
+            final List<String> statuses = reports.stream().map((report) -> report.get("X").asString()).toList();
             final int last = statuses.size() - 1;
             assertEquals(OrderInfo.statusName(order.status(), order.closeReason()), statuses.get(last), where);
             assertTrue(statuses.subList(0, last).stream().noneMatch(FINAL::contains), where);
@@ -215,7 +215,7 @@ class StreamPublisherTest
                 assertTrue(id > last && id < 1L << 53, "seed " + seed + ": after " + last + " comes " + report);
                 if (id / 2 == last / 2)
                 {
-                    secondsOfAnEvent.add(report.get("x").asText());
+                    secondsOfAnEvent.add(report.get("x").asString());
                 }
                 last = id;
             }
@@ -258,7 +258,8 @@ class StreamPublisherTest
         script.closed(2, ALICE, Side.BUY, OrderStatus.FILLED, CloseReason.BUDGET_SPENT, 10, 10 * PRICE, 20 * PRICE);
         gateway.cycles(1);
         assertEquals(List.of("NEW NEW 0.000010", "TRADE FILLED 0.000010"), alice.reports().stream()
-            .map((report) -> report.get("x").asText() + ' ' + report.get("X").asText() + ' ' + report.get("q").asText())
+            .map((report) ->
+                report.get("x").asString() + ' ' + report.get("X").asString() + ' ' + report.get("q").asString())
             .toList());
     }
 
@@ -286,7 +287,7 @@ class StreamPublisherTest
         {
             assertTrue(alice.messages.get(i).contains(",\"t\":" + i + ','), alice.messages.get(i));
         }
-        assertEquals("FILLED", parse(alice.messages.get(fills)).get("X").asText());
+        assertEquals("FILLED", parse(alice.messages.get(fills)).get("X").asString());
         assertEquals(
             5, usdt(alice.messages.get(total - 1)).subtract(usdt(alice.messages.get(total - 3))).unscaledValue()
             .intValue(), "a balance is that of its own command");
@@ -295,7 +296,7 @@ class StreamPublisherTest
     private static BigDecimal usdt(final String position)
     {
         final JsonNode balances = parse(position).get("B");
-        return new BigDecimal(balances.get(balances.size() - 1).get("f").asText());
+        return new BigDecimal(balances.get(balances.size() - 1).get("f").asString());
     }
 
     @Test
@@ -332,7 +333,7 @@ class StreamPublisherTest
         final StreamEventQueue queue = new StreamEventQueue(gateway.hub, new Outbox(gateway.hub), 500);
         for (int i = 0; i < 700; i++)
         {
-            queue.add(gateway.hub.accountTopics(i < 500 ? ALICE : BOB), (json, times) -> json.writeNullField("e"));
+            queue.add(gateway.hub.accountTopics(i < 500 ? ALICE : BOB), (json, times) -> json.writeNullProperty("e"));
         }
         queue.onCommandEnd();
         IntStream.range(0, 10).forEach(queue::drain);

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.RecordedClient;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.ClusterCommand;
@@ -9,6 +7,8 @@ import io.lockstep.gateway.model.EventScript;
 import io.lockstep.gateway.model.RandomMarket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -129,8 +129,8 @@ class ApiMethodTest
             for (final JsonNode method : MAPPER.readTree(http.get("/asyncapi.json").body())
                 .at("/components/schemas/request/properties/method/enum"))
             {
-                final String answer = client.ask(method.asText(), Map.of());
-                assertTrue(routes.remove(method.asText()) || !answer.contains("there is no"), answer);
+                final String answer = client.ask(method.asString(), Map.of());
+                assertTrue(routes.remove(method.asString()) || !answer.contains("there is no"), answer);
             }
             assertEquals(Set.of(), routes);
             assertEquals(client.ask("ping", Map.of()), client.ask("v3/ping", Map.of()));

@@ -1,8 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.lockstep.gateway.api.HttpFixture;
@@ -16,6 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ class AsyncApiTest
             return SCHEMAS.getSchema(schema).validate(MAPPER.readTree(json)).stream()
                 .map(Object::toString).collect(Collectors.toSet());
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(json, ex);
         }
@@ -88,7 +89,7 @@ class AsyncApiTest
         {
             final JsonNode described = document.at("/components/parameters/" + parameter.group(1));
             return Matcher.quoteReplacement(
-                (described.has("enum") ? described.get("enum") : described.get("examples")).get(0).asText());
+                (described.has("enum") ? described.get("enum") : described.get("examples")).get(0).asString());
         });
     }
 
@@ -111,12 +112,12 @@ class AsyncApiTest
         final StringBuilder table = new StringBuilder("| stream | content |\n|---|---|\n");
         for (final JsonNode channel : document.get("channels"))
         {
-            final String stream = channel.get("address").asText().replace("/ws/", "");
-            final String message = channel.get("messages").fieldNames().next();
+            final String stream = channel.get("address").asString().replace("/ws/", "");
+            final String message = channel.get("messages").propertyNames().iterator().next();
             if (stream.indexOf('@') >= 0)
             {
                 table.append("| `%s` | %s |\n".formatted(
-                    stream, document.at("/components/messages/" + message + "/summary").asText()));
+                    stream, document.at("/components/messages/" + message + "/summary").asString()));
             }
         }
         table.append("\n| parameter | values |\n|---|---|\n");
@@ -133,11 +134,11 @@ class AsyncApiTest
         int streams = 0;
         for (final JsonNode channel : document.get("channels"))
         {
-            final String template = channel.get("address").asText();
+            final String template = channel.get("address").asString();
             if (template.indexOf('@') >= 0)
             {
                 final String address = address(template);
-                final String message = channel.get("messages").fieldNames().next();
+                final String message = channel.get("messages").propertyNames().iterator().next();
                 try (SocketClient client = new SocketClient(http.port(), address);
                     SocketClient combined = new SocketClient(http.port(), address.replace("/ws/", "/stream?streams=")))
                 {
@@ -158,7 +159,7 @@ class AsyncApiTest
     void shouldDescribeTheEventsOfAnAccount() throws IOException
     {
         final String created = http.send("POST", "/api/v3/userDataStream", "alice", null, null).body();
-        final String listenKey = MAPPER.readTree(created).get("listenKey").asText();
+        final String listenKey = MAPPER.readTree(created).get("listenKey").asString();
         try (SocketClient client = new SocketClient(http.port(), "/ws/" + listenKey);
             ApiClient api = new ApiClient(http, ""))
         {

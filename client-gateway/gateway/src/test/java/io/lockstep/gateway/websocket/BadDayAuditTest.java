@@ -1,6 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterAll;
@@ -9,6 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -93,12 +93,12 @@ class BadDayAuditTest
             day.start("faults=503-placed:1");
             assertEquals(503, buy(api, 100, "first").get("status").asInt());
             day.end();
-            assertEquals("first", json(stream.socket().next()).at("/event/c").asText());
+            assertEquals("first", json(stream.socket().next()).at("/event/c").asString());
             assertEquals(200, buy(api, 100, "second").get("status").asInt());
         }
         final List<Long> open = day.awaitOpenOrders(2);
         assertEquals(List.of(finding("DOUBLED_ORDER", open.get(0), open.get(1))), day.findings());
-        final String evidence = day.report().at("/findings/0/evidence").asText();
+        final String evidence = day.report().at("/findings/0/evidence").asString();
         assertTrue(evidence.matches("Order \\d+ \\(first\\) with price=100 quantity=0.01 side=BUY .* was placed, but " +
             "POST /api/v3/order #1 got a 503.*equal order \\d+ \\(second\\)\\."), evidence);
     }
@@ -172,14 +172,14 @@ class BadDayAuditTest
         hide(null);
         ok(day.buy(101, null));
         assertEquals(List.of(finding("FORGOTTEN_ORDER", day.awaitOpenOrders(2).get(0))), day.findings());
-        assertTrue(day.report().at("/findings/0/evidence").asText().endsWith("It is NEW."));
+        assertTrue(day.report().at("/findings/0/evidence").asString().endsWith("It is NEW."));
         ok(day.bot("GET", "openOrders", SYMBOL));
         assertEquals(List.of(), day.findings());
 
         try (ApiClient stream = day.userStream())
         {
             hide("streamed");
-            assertEquals("streamed", json(stream.socket().next()).at("/event/c").asText());
+            assertEquals("streamed", json(stream.socket().next()).at("/event/c").asString());
             assertEquals(List.of(), day.findings());
         }
     }
@@ -216,7 +216,7 @@ class BadDayAuditTest
         day.end();
         ok(day.keyless("time"));
         assertEquals(2, day.report().at("/findingCounts/REQUEST_DURING_BAN").asInt());
-        final String evidence = day.report().at("/findings/0/evidence").asText();
+        final String evidence = day.report().at("/findings/0/evidence").asString();
         assertTrue(evidence.matches("GET /api/v3/account #1 got a 418 with Retry-After \\d+, and the bot sent 2 " +
             "requests in that time: POST /api/v3/order after \\d+ ms, GET /api/v3/time without a key .*"), evidence);
     }

@@ -1,6 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.testing.Await;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -67,7 +67,7 @@ class BadDayFaultsTest
     private static void assertError(final int status, final int code, final String text, final JsonNode answer)
     {
         assertEquals(status + " " + code, answer.get("status") + " " + answer.at("/error/code"), answer.toString());
-        assertTrue(answer.at("/error/msg").asText().startsWith(text), answer.toString());
+        assertTrue(answer.at("/error/msg").asString().startsWith(text), answer.toString());
     }
 
     private static void assertError(
@@ -81,7 +81,7 @@ class BadDayFaultsTest
     {
         ok(day.call(ALICE, "GET", "account", ""));
         ok(day.call(BOB, "POST", "order", order("SELL", 90_000, null)));
-        assertEquals("TRADING", ok(day.keyless("exchangeInfo")).at("/symbols/0/status").asText());
+        assertEquals("TRADING", ok(day.keyless("exchangeInfo")).at("/symbols/0/status").asString());
     }
 
     @Test
@@ -98,7 +98,7 @@ class BadDayFaultsTest
                 assertError(status, -1003, text, response);
                 assertEquals(
                     "all requests were rejected for " + response.headers().firstValue("Retry-After").get() + " s",
-                    day.report().at("/injected/0/effect").asText());
+                    day.report().at("/injected/0/effect").asString());
                 assertEquals(Optional.of("6001"), response.headers().firstValue("X-MBX-USED-WEIGHT-1M"));
                 assertError(status, -1003, text, day.keyless("time"));
                 final JsonNode answer = buy(api, 100, "a");
@@ -130,7 +130,7 @@ class BadDayFaultsTest
                 final JsonNode answer = buy(api, 101, "w" + fault);
                 assertError(503, -1007, "Timeout waiting", answer);
                 seen.add(response.headers().map().keySet() + response.body() + answer.get("error") +
-                    answer.findValuesAsText("rateLimitType"));
+                    answer.findValuesAsString("rateLimitType"));
             }
             assertEquals("503-lost".equals(fault) ? 0 : 2, ok(day.bot("GET", "openOrders", SYMBOL)).size());
             assertOthersAreServed();
@@ -150,8 +150,8 @@ class BadDayFaultsTest
             assertFalse(held.isDone());
         }
         day.start("faults=delay:1&maxSeconds=1");
-        assertEquals("NEW", ok(day.buy(101, null)).get("status").asText());
-        assertEquals("delay", day.report().at("/injected/0/fault").asText());
+        assertEquals("NEW", ok(day.buy(101, null)).get("status").asString());
+        assertEquals("delay", day.report().at("/injected/0/fault").asString());
     }
 
     @Test
@@ -163,9 +163,9 @@ class BadDayFaultsTest
         try (ApiClient api = new ApiClient(day.port, ""))
         {
             assertError(400, -2010, "Market is closed.", buy(api, 101, "w"));
-            assertEquals("HALT", json(api.ask("exchangeInfo", Map.of())).at("/result/symbols/0/status").asText());
+            assertEquals("HALT", json(api.ask("exchangeInfo", Map.of())).at("/result/symbols/0/status").asString());
         }
-        assertEquals("HALT", ok(day.keyless("exchangeInfo")).at("/symbols/0/status").asText());
+        assertEquals("HALT", ok(day.keyless("exchangeInfo")).at("/symbols/0/status").asString());
         ok(day.bot("DELETE", "order", SYMBOL + "&origClientOrderId=resting"));
         assertOthersAreServed();
     }
@@ -180,7 +180,7 @@ class BadDayFaultsTest
             day.start("faults=clock:10&seed=" + seed + LONG);
             Await.until("a skew", () ->
                 ok(day.bot("GET", "account", "")).isObject() && !day.report().get("injected").isEmpty());
-            final boolean isAhead = day.report().at("/injected/0/effect").asText().contains("ahead");
+            final boolean isAhead = day.report().at("/injected/0/effect").asString().contains("ahead");
             final String text = isAhead ? "Timestamp for this request is outside of the recvWindow." :
                 "Timestamp for this request was 1000ms ahead";
             try (ApiClient api = new ApiClient(day.port, ""))
@@ -216,10 +216,10 @@ class BadDayFaultsTest
                 final boolean isAnnounced = market.closing.join().startsWith("1001 ");
                 if (isAnnounced)
                 {
-                    assertEquals("serverShutdown", json(market.next()).get("e").asText());
+                    assertEquals("serverShutdown", json(market.next()).get("e").asString());
                 }
                 closes.add("announced: " + isAnnounced);
-                assertEquals("executionReport", json(ofOtherKey.next()).get("e").asText());
+                assertEquals("executionReport", json(ofOtherKey.next()).get("e").asString());
                 assertFalse(ofOtherKey.closing.isDone());
             }
         }
@@ -228,7 +228,7 @@ class BadDayFaultsTest
     private static SocketClient listen(final NewKey key)
     {
         final JsonNode opened = ok(day.exchange.send(day.port, "POST", "/api/v3/userDataStream", key));
-        return new SocketClient(day.port, "/ws/" + opened.get("listenKey").asText());
+        return new SocketClient(day.port, "/ws/" + opened.get("listenKey").asString());
     }
 
     @Test
@@ -241,14 +241,14 @@ class BadDayFaultsTest
             day.start("faults=depth-gap:1");
             ok(day.buy(101, null));
             Await.until("an update is dropped", () -> !day.report().get("injected").isEmpty());
-            assertEquals("btcusdt@depth@100ms #1", day.report().at("/injected/0/at").asText());
+            assertEquals("btcusdt@depth@100ms #1", day.report().at("/injected/0/at").asString());
 
             // Now another key shares the address, so the stream may belong to either key.
             ok(day.call(BOB, "POST", "order", order("BUY", 102, null)));
             final JsonNode after = json(depth.next());
             assertEquals(102, after.at("/b/0/0").asDouble());
             assertTrue(after.get("U").asLong() > before.get("u").asLong() + 1, before + " " + after);
-            assertEquals("not 127.0.0.1, since another key used it too", day.report().get("keyless").asText());
+            assertEquals("not 127.0.0.1, since another key used it too", day.report().get("keyless").asString());
         }
     }
 
@@ -326,7 +326,7 @@ class BadDayFaultsTest
             "apiKey=bob&colour=red", "colour: unknown").forEach((query, detail) ->
             {
                 final String body = day.admin("POST", query).body();
-                assertTrue(json(body).path("detail").asText().startsWith(detail), body);
+                assertTrue(json(body).path("detail").asString().startsWith(detail), body);
             });
         assertTrue(day.admin("GET", "apiKey=bob").body().contains("this key has had no bad day"));
         day.start("seed=1");

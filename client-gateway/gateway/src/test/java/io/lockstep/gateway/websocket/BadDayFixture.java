@@ -1,11 +1,11 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.sbe.FeatureLevel;
 import io.lockstep.testing.Await;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -43,7 +43,7 @@ final class BadDayFixture implements AutoCloseable
         {
             return MAPPER.readTree(text);
         }
-        catch (final JsonProcessingException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(text, ex);
         }
@@ -89,7 +89,7 @@ final class BadDayFixture implements AutoCloseable
     List<String> findings()
     {
         final List<String> findings = new ArrayList<>();
-        report().get("findings").forEach((one) -> findings.add(one.get("kind").asText() + one.get("orderIds")));
+        report().get("findings").forEach((one) -> findings.add(one.get("kind").asString() + one.get("orderIds")));
         return findings;
     }
 

@@ -1,12 +1,10 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import io.lockstep.json.JsonNodes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,7 +110,7 @@ class BinanceOrdersTest
     {
         final String maker = id(order(ALICES_BOT, BUY + "price=49000&quantity=6"));
         final JsonNode taker = order(ALICES_BOT, SELL + "price=48000&quantity=2&selfTradePreventionMode=" + mode);
-        final String matchId = taker.at("/preventedMatches/0/preventedMatchId").asText();
+        final String matchId = taker.at("/preventedMatches/0/preventedMatchId").asString();
         final String match = "makerOrderId=" + maker + " price=49000 takerPreventedQuantity=" + takerLoss +
             " makerPreventedQuantity=" + makerLoss;
 
@@ -313,8 +315,8 @@ class BinanceOrdersTest
         final NewKey buyer = newBuyer();
         final SocketClient stream = stream(buyer, exchange.tradingPort());
         final JsonNode cancelled = send(buyer, "DELETE order", "orderId=" + id(order(buyer, rest("a"))), 200);
-        assertNotEquals("a", cancelled.get("clientOrderId").asText());
-        assertHas("C=a c=" + cancelled.get("clientOrderId").asText(), report(stream, "x=CANCELED"));
+        assertNotEquals("a", cancelled.get("clientOrderId").asString());
+        assertHas("C=a c=" + cancelled.get("clientOrderId").asString(), report(stream, "x=CANCELED"));
 
         final String trailing = "side=BUY&type=STOP_LOSS&quantity=0.01&trailingDelta=100&newOrderRespType=RESULT";
         assertHas("trailingTime=-1", order(buyer, trailing + "&stopPrice=60000"));
@@ -331,7 +333,8 @@ class BinanceOrdersTest
         final SocketClient stream = stream(ALICES_BOT);
         final String stop = id(order(ALICES_BOT, STOP + "price=39000&quantity=2"));
         assertHas("qty=1 stopPrice=40000", amend(ALICES_BOT, stop, "1").get("amendedOrder"));
-        assertTrue(send(ALICES_BOT, "PUT order/amend/keepPriority", "newQty=1&orderId=" + stop, 400).get("msg").asText()
+        assertTrue(send(ALICES_BOT, "PUT order/amend/keepPriority", "newQty=1&orderId=" + stop, 400)
+            .get("msg").asString()
             .contains("would change no state"));
 
         final JsonNode pair = list(ALICES_BOT, "oco", OCO).get("orders");
@@ -350,7 +353,7 @@ class BinanceOrdersTest
     {
         final SocketClient stream = stream(ALICE);
         final String pegged = BUY + "quantity=1&pegPriceType=PRIMARY_PEG&strategyId=0&strategyType=1000001";
-        assertTrue(send(ALICE, "POST order", pegged, 400).get("msg").asText().contains("too low for this pegged"));
+        assertTrue(send(ALICE, "POST order", pegged, 400).get("msg").asString().contains("too low for this pegged"));
         order(BOB, BUY + "price=49000&quantity=1");
         order(BOB, BUY + "price=48000&quantity=1");
 
@@ -459,7 +462,7 @@ class BinanceOrdersTest
                 send(ALICE, "POST order", STOP + "price=39000&quantity=2&icebergQty=1", 400),
                 send(ALICE, "POST orderList/opo", WORKING + "GTC&pendingType=MARKET", 400)))
             {
-                assertTrue(error.get("detail").asText().contains("feature level 6"), error.toString());
+                assertTrue(error.get("detail").asString().contains("feature level 6"), error.toString());
             }
             final String decrement = "price=39000&quantity=2&selfTradePreventionMode=DECREMENT";
             final String kept = id(order(ALICE, rest("kept")));
@@ -469,7 +472,7 @@ class BinanceOrdersTest
                 send(ALICE, "POST order/cancelReplace",
                     REPLACE + kept + "&orderRateLimitExceededMode=CANCEL_ONLY&" + STOP + decrement, 400)))
             {
-                assertTrue(error.path("detail").asText().contains("feature level 8"), error.toString());
+                assertTrue(error.path("detail").asString().contains("feature level 8"), error.toString());
             }
             assertHas("status=NEW", send(ALICE, "GET order", "orderId=" + kept, 200));
         }
@@ -497,7 +500,7 @@ class BinanceOrdersTest
         final JsonNode key =
             admin("api-keys", "permissions=READ,TRADE&clientOrderIdRule=BINANCE&accountId=" + lastAccountId);
 
-        return new NewKey(key.get("apiKey").asText(), key.get("secret").asText());
+        return new NewKey(key.get("apiKey").asString(), key.get("secret").asString());
     }
 
     private JsonNode admin(final String route, final String query)
@@ -577,7 +580,7 @@ class BinanceOrdersTest
             event = parse(stream.next()).get("event");
         }
 
-        return described("asyncapi.json", event.get("e").asText(), event);
+        return described("asyncapi.json", event.get("e").asString(), event);
     }
 
     private static void assertExpiry(final SocketClient stream, final JsonNode order, final String reason)
@@ -598,7 +601,7 @@ class BinanceOrdersTest
         for (final String field : wanted.split(" "))
         {
             final String name = field.substring(0, field.indexOf('='));
-            final String value = json.has(name) ? json.get(name).asText() : "-";
+            final String value = json.has(name) ? JsonNodes.text(json.get(name)) : "-";
             found.add(name + '=' +
                 (value.matches("\\d+\\.\\d+") ? new BigDecimal(value).stripTrailingZeros().toPlainString() : value));
         }
@@ -608,7 +611,7 @@ class BinanceOrdersTest
 
     private static String id(final JsonNode order)
     {
-        return order.get("orderId").asText();
+        return order.get("orderId").asString();
     }
 
     private static JsonNode described(final String schemaName, final JsonNode json)
@@ -645,7 +648,7 @@ class BinanceOrdersTest
         {
             return JSON.readTree(json);
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(json, ex);
         }

@@ -1,7 +1,7 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestRestores;
 import org.junit.jupiter.api.AfterAll;
@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -70,18 +71,18 @@ class ControlRoutesTest
         send(ALICE, "POST v3/countdownCancelAll", "countdownTime=0", 200);
 
         final JsonNode entry = send(ADMIN, "GET v1/admin/audit", "accountId=1001&limit=1", 200).at("/items/0");
-        assertEquals("SetMakerProtection", entry.path("command").asText(), entry::toString);
+        assertEquals("SetMakerProtection", entry.path("command").asString(), entry::toString);
         assertTrue(entry.path("requestedBy").isNull(), entry::toString);
         assertEquals("MakerProtectionChanged BTC_USDT 2.500000 500.000000",
             Stream.of("event", "symbol", "maxQuantity", "intervalMs")
-            .map((field) -> entry.at("/changes/0/" + field).asText()).collect(Collectors.joining(" ")));
+            .map((field) -> JsonNodes.text(entry.at("/changes/0/" + field))).collect(Collectors.joining(" ")));
     }
 
     private static NewKey createKey(final String permissions, final String label)
     {
         final JsonNode created =
             send(ADMIN, "POST v1/admin/api-keys", "accountId=0&permissions=" + permissions + "&label=" + label, 200);
-        return new NewKey(created.get("apiKey").asText(), created.get("secret").asText());
+        return new NewKey(created.get("apiKey").asString(), created.get("secret").asString());
     }
 
     /** The parts have single quotes for double ones. */
@@ -94,12 +95,12 @@ class ControlRoutesTest
     private static String marketStatus()
     {
         return json(exchange.send(exchange.tradingPort(), "GET", "/api/v3/exchangeInfo", null).body())
-            .at("/symbols/0/status").asText();
+            .at("/symbols/0/status").asString();
     }
 
     private static BigDecimal freeBitcoin()
     {
-        return new BigDecimal(send(ALICE, "GET v3/account", "", 200).at("/balances/0/free").asText());
+        return new BigDecimal(send(ALICE, "GET v3/account", "", 200).at("/balances/0/free").asString());
     }
 
     @Test
@@ -109,10 +110,11 @@ class ControlRoutesTest
         final String withdrawal = "request_id=closed&user_id=1001&asset=USDT&amount=1";
         send(ADMIN, "POST v1/admin/closure", "closed=true&reason=maintenance", 200);
 
-        assertEquals("OPERATOR", send(ADMIN, "GET v1/admin/closure", "", 200).get("reason").asText());
+        assertEquals("OPERATOR", send(ADMIN, "GET v1/admin/closure", "", 200).get("reason").asString());
         assertEquals("CANCEL_ONLY", marketStatus());
-        assertEquals("EXCHANGE_CLOSED", send(ALICE, "POST v3/order", order, 400).get("reject").asText());
-        assertEquals("EXCHANGE_CLOSED", send(CASHIER, "POST v1/transfer_out", withdrawal, 400).get("reject").asText());
+        assertEquals("EXCHANGE_CLOSED", send(ALICE, "POST v3/order", order, 400).get("reject").asString());
+        assertEquals(
+            "EXCHANGE_CLOSED", send(CASHIER, "POST v1/transfer_out", withdrawal, 400).get("reject").asString());
 
         send(ADMIN, "POST v1/admin/closure", "closed=false", 200);
         assertEquals("TRADING", marketStatus());
@@ -129,11 +131,11 @@ class ControlRoutesTest
         final JsonNode adjustment = send(ADMIN, "POST v1/admin/balance-adjustments",
             "transferId=a&accountId=1001&asset=BTC&amount=0.5&note=t-7&reason=f%C3%BCr%20Alice", 409);
         final JsonNode hold = send(CASHIER, "POST v1/withdraw_hold", withdrawal, 409);
-        assertEquals("APPROVAL_REQUIRED", hold.get("reject").asText());
+        assertEquals("APPROVAL_REQUIRED", hold.get("reject").asString());
 
         final JsonNode waiting = send(second, "GET v1/admin/approvals", "", 200);
         assertEquals("ADJUSTMENT 0.50000000 admin f\u00fcr Alice", Stream.of("kind", "amount", "requestedBy", "reason")
-            .map((field) -> waiting.get(0).get(field).asText()).collect(Collectors.joining(" ")));
+            .map((field) -> JsonNodes.text(waiting.get(0).get(field))).collect(Collectors.joining(" ")));
         assertEquals(waiting.findValues("approvalId"), List.of(adjustment.path("approvalId"), hold.path("approvalId")));
         assertEquals(waiting, listAtRestartedGateway());
         assertEquals(before, freeBitcoin());
@@ -141,22 +143,23 @@ class ControlRoutesTest
         send(ADMIN, "POST v1/admin/approvals", "decision=APPROVE&approvalId=" + waiting.at("/0/approvalId"), 403);
         waiting.forEach((one) ->
             send(second, "POST v1/admin/approvals", "decision=APPROVE&approvalId=" + one.get("approvalId"), 200));
-        assertEquals("PERMITTED", send(second, "GET v1/admin/approvals", "", 200).at("/0/status").asText());
+        assertEquals("PERMITTED", send(second, "GET v1/admin/approvals", "", 200).at("/0/status").asString());
         send(CASHIER, "POST v1/withdraw_hold", withdrawal, 200);
         assertEquals(before.subtract(new BigDecimal("2.5")), freeBitcoin());
         assertEquals(0, send(second, "GET v1/admin/approvals", "", 200).size());
         assertEquals(
             List.of("DecideApproval", "AdjustBalance"),
-            send(ADMIN, "GET v1/admin/audit", "command=AdjustBalance&accountId=1001", 200).findValuesAsText("command"));
+            send(ADMIN, "GET v1/admin/audit", "command=AdjustBalance&accountId=1001", 200)
+                .findValuesAsString("command"));
 
         final JsonNode looser = send(ADMIN, "POST v1/admin/approval-rules", "asset=BTC&withdrawalsAbove=2", 409);
         assertEquals(
             "it loosens the asset's approval rule, and waits for a second person as approval " +
-            send(second, "GET v1/admin/approvals", "", 200).at("/0/approvalId"), looser.get("detail").asText());
+            send(second, "GET v1/admin/approvals", "", 200).at("/0/approvalId"), looser.get("detail").asString());
         send(second, "POST v1/admin/approvals", "decision=DECLINE&approvalId=" + looser.get("approvalId"), 200);
         assertEquals(0, send(second, "GET v1/admin/approvals", "", 200).size());
         assertEquals(
-            "0.00000000", send(second, "GET v1/admin/approval-rules", "", 200).at("/0/adjustmentsAbove").asText());
+            "0.00000000", send(second, "GET v1/admin/approval-rules", "", 200).at("/0/adjustmentsAbove").asString());
     }
 
     @Test
@@ -181,15 +184,15 @@ class ControlRoutesTest
         send(ADMIN, "POST v1/admin/order-cancellations", id + "&reason=ticket", 200);
 
         final JsonNode found = send(ADMIN, "GET v1/admin/order", id, 200);
-        assertEquals("CANCELED by admin with CancelOrder: ticket", found.at("/life/1/detail").asText());
-        assertEquals("STAFF_REQUEST", found.at("/order/closeReason").asText());
-        assertEquals("admin", found.at("/order/closedBy").asText());
+        assertEquals("CANCELED by admin with CancelOrder: ticket", found.at("/life/1/detail").asString());
+        assertEquals("STAFF_REQUEST", found.at("/order/closeReason").asString());
+        assertEquals("admin", found.at("/order/closedBy").asString());
 
         final String own = send(ALICE, "POST v3/order", BadDayFixture.order("BUY", 100, null), 200).get("orderId") + "";
         send(ALICE, "DELETE v3/order", "symbol=BTCUSDT&orderId=" + own + "&newClientOrderId=staff-" + own, 200);
         assertEquals(
             List.of("USER_REQUEST", "STAFF_REQUEST"),
-            send(ADMIN, "GET v1/admin/orders", "accountId=1001&limit=2", 200).findValuesAsText("closeReason"));
+            send(ADMIN, "GET v1/admin/orders", "accountId=1001&limit=2", 200).findValuesAsString("closeReason"));
     }
 
     @Test
@@ -203,10 +206,10 @@ class ControlRoutesTest
         assertEquals(
             List.of("BUY", "LIMIT", "50000.00", "null", "900000000.000000", "null"),
             Stream.of("side", "type", "price", "stopPrice", "quantity", "quoteQuantity")
-                .map((field) -> rejects.findValue(field).asText()).toList());
+                .map((field) -> JsonNodes.text(rejects.findValue(field))).toList());
         final JsonNode step = send(ADMIN, "GET v1/admin/order", query, 200).at("/life/0");
-        assertEquals("50000.00 900000000.000000", step.get("price").asText() + ' ' + step.get("quantity").asText());
-        assertTrue(step.get("detail").asText().startsWith("NewOrder BUY LIMIT in BTC_USDT: "), step.toString());
+        assertEquals("50000.00 900000000.000000", step.get("price").asString() + ' ' + step.get("quantity").asString());
+        assertTrue(step.get("detail").asString().startsWith("NewOrder BUY LIMIT in BTC_USDT: "), step.toString());
     }
 
     @Test
@@ -214,7 +217,7 @@ class ControlRoutesTest
     {
         for (final String owner : List.of("accountId=0&permissions=SUPPORT", "accountId=1001&permissions=READ"))
         {
-            final String key = "apiKey=" + send(ADMIN, "POST v1/admin/api-keys", owner, 200).get("apiKey").asText();
+            final String key = "apiKey=" + send(ADMIN, "POST v1/admin/api-keys", owner, 200).get("apiKey").asString();
             final JsonNode rotated = send(ADMIN, "POST v1/admin/api-keys/rotation", key, 200);
             assertEquals(owner.contains("SUPPORT"), rotated.has("warning"), rotated.toString());
         }
@@ -295,7 +298,7 @@ class ControlRoutesTest
         send(ADMIN, confirm, "", 400);
         assertHas(send(ADMIN, confirm, "accountId=1002&transferId=one", 200), "'confirmedHolds':1");
         assertEquals(List.of("false", "true"),
-            send(ADMIN, "GET v1/admin/withdrawals", "accountId=1002", 200).findValuesAsText("unconfirmed"));
+            send(ADMIN, "GET v1/admin/withdrawals", "accountId=1002", 200).findValuesAsString("unconfirmed"));
         assertHas(send(CASHIER, "POST v1/withdraw_hold", money + "one", 200), ofEpoch, "HELD");
         send(ADMIN, confirm, "all=true", 200);
         assertHas(send(CASHIER, "POST v1/withdraw_release", "user_id=1002&request_id=two", 200), ofEpoch);

@@ -2,11 +2,11 @@ package io.lockstep.gateway.websocket;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +126,7 @@ final class RandomTrader
 
     private void remember(final NewKey owner, final String side, final JsonNode order)
     {
-        if (List.of("NEW", "PARTIALLY_FILLED").contains(order.path("status").asText()))
+        if (List.of("NEW", "PARTIALLY_FILLED").contains(order.path("status").asString()))
         {
             placed.add(new Placed(owner, order.get("orderId").asLong(), side));
             if (placed.size() > MAX_REMEMBERED)
@@ -150,7 +150,7 @@ final class RandomTrader
         {
             return MAPPER.readTree(response.body());
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(response.body(), ex);
         }

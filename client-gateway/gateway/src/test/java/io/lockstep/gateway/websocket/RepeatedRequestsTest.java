@@ -1,8 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import org.junit.jupiter.api.AfterAll;
@@ -14,6 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -119,7 +119,7 @@ class RepeatedRequestsTest
         {
             return JSON.readTree(json);
         }
-        catch (final JsonProcessingException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(json, ex);
         }
@@ -147,7 +147,7 @@ class RepeatedRequestsTest
 
     private List<String> openOrders()
     {
-        return trade(ALICE, "GET", "openOrders", "").send().findValuesAsText("clientOrderId");
+        return trade(ALICE, "GET", "openOrders", "").send().findValuesAsString("clientOrderId");
     }
 
     private static void assertRepeats(final JsonNode first, final JsonNode repeat, final String... fields)
@@ -171,7 +171,7 @@ class RepeatedRequestsTest
         assertEquals(-2010, money("transfer_out", timed).rejectCode());
         money("transfer_in", "request_id=d&asset=BTC&amount=5000000").send();
 
-        assertEquals("INSUFFICIENT_BALANCE", withdrawal.send(exchange.listeningPort(), 400).get("reject").asText());
+        assertEquals("INSUFFICIENT_BALANCE", withdrawal.send(exchange.listeningPort(), 400).get("reject").asString());
         assertEquals(-2010, money("transfer_out", timed).rejectCode(), "the same request_time");
         assertEquals(400, exchange.signed(
             exchange.tradingPort(), "POST", "/api/v1/user/transfer_out", withdrawal.query, CASHIER, withdrawal.timeMs)
@@ -357,7 +357,7 @@ class RepeatedRequestsTest
             assertTrue(order(ALICE, pegged).send().get("duplicate").asBoolean(), "a retry");
             trade(ALICE, "POST", "orderList/oto", list).send();
             assertEquals("SUCCESS", trade(ALICE, "POST", "order/cancelReplace", cancelOnly)
-                .send(exchange.tradingPort(), 409).at("/data/newOrderResult").asText());
+                .send(exchange.tradingPort(), 409).at("/data/newOrderResult").asString());
             rejected.forEach((request) -> assertEquals(-1013, request.rejectCode()));
         }
         finally
@@ -422,13 +422,13 @@ class RepeatedRequestsTest
         final String query = "request_id=h&asset=USDT&amount=10";
         final Request hold = money("withdraw_hold", query);
         final JsonNode first = hold.send();
-        assertEquals("HELD", first.get("withdrawal_status").asText());
+        assertEquals("HELD", first.get("withdrawal_status").asString());
         assertEquals(10, first.get("frozen").asDouble());
         money("withdraw_release", "request_id=h").send();
 
         for (final JsonNode repeat : List.of(hold.copy(), money("withdraw_hold", query).send()))
         {
-            assertEquals("RELEASED", repeat.get("withdrawal_status").asText());
+            assertEquals("RELEASED", repeat.get("withdrawal_status").asString());
             assertEquals(0, repeat.get("frozen").asDouble());
         }
     }
@@ -445,7 +445,7 @@ class RepeatedRequestsTest
 
         final JsonNode cancelled = trade(ALICE, "DELETE", "openOrders", "").send();
 
-        assertEquals(Collections.nCopies(2_020, "CANCELED"), cancelled.findValuesAsText("status"));
+        assertEquals(Collections.nCopies(2_020, "CANCELED"), cancelled.findValuesAsString("status"));
     }
 
     @Test
@@ -467,9 +467,9 @@ class RepeatedRequestsTest
         final Request create = new Request(ADMIN, "POST", path, "accountId=1002&permissions=READ");
         final JsonNode created = create.send();
         assertRepeats(created, create.send(), "apiKey");
-        final String name = created.get("apiKey").asText();
+        final String name = created.get("apiKey").asString();
         final Request rotate = new Request(ADMIN, "POST", path + "/rotation", "apiKey=" + name);
-        final NewKey rotated = new NewKey(name, rotate.send().get("secret").asText());
+        final NewKey rotated = new NewKey(name, rotate.send().get("secret").asString());
 
         assertFalse(rotate.send().has("secret"));
         assertEquals(1002, new Request(rotated, "GET", "/api/v3/account", "").send().get("uid").asInt());
@@ -520,7 +520,7 @@ class RepeatedRequestsTest
         final List<String> open = openOrders();
         final JsonNode retry = trade(ALICE, "POST", route, upper).send();
 
-        assertEquals("BUY", first.findValue("side").asText());
+        assertEquals("BUY", first.findValue("side").asString());
         assertEquals(first.findValues("orderId"), retry.findValues("orderId"));
         assertTrue(retry.findPath("duplicate").asBoolean(), retry::toString);
         assertEquals(open, openOrders());

@@ -2,10 +2,10 @@ package io.lockstep.gateway.websocket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
-import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -49,12 +49,12 @@ final class StreamedAccount
     String hear(final String message)
     {
         final JsonNode event = read(message);
-        final String kind = event.get("e").asText();
+        final String kind = event.get("e").asString();
         lastEventMs = event.get("E").asLong();
         if ("executionReport".equals(kind))
         {
             orders.put(event.get("i").asLong(), new Change(event.get("T").asLong(), text(event, "X", "z", "Z")));
-            if ("TRADE".equals(event.get("x").asText()))
+            if ("TRADE".equals(event.get("x").asString()))
             {
                 final long tradeId = event.get("t").asLong();
                 lastTradeId = Math.max(lastTradeId, tradeId);
@@ -64,7 +64,7 @@ final class StreamedAccount
         else if ("outboundAccountPosition".equals(kind))
         {
             event.get("B").forEach((balance) ->
-                balances.put(balance.get("a").asText(), text(balance, "f", "l")));
+                balances.put(balance.get("a").asString(), text(balance, "f", "l")));
         }
         return kind;
     }
@@ -117,7 +117,7 @@ final class StreamedAccount
     private void readBalances()
     {
         ask("account", "").get("balances").forEach((balance) ->
-            balances.put(balance.get("asset").asText(), text(balance, "free", "locked")));
+            balances.put(balance.get("asset").asString(), text(balance, "free", "locked")));
     }
 
     /** It knows what somebody learns who asks what has happened since the last time. */
@@ -161,7 +161,7 @@ final class StreamedAccount
         final StringBuilder text = new StringBuilder();
         for (final String field : fields)
         {
-            text.append(node.get(field).asText()).append(' ');
+            text.append(node.get(field).asString()).append(' ');
         }
         return text.toString();
     }
@@ -172,7 +172,7 @@ final class StreamedAccount
         {
             return MAPPER.readTree(json);
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             throw new AssertionError(json, ex);
         }

@@ -1,8 +1,5 @@
 package io.lockstep.gateway.websocket;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.Caller;
 import io.lockstep.gateway.error.ApiException;
@@ -11,6 +8,7 @@ import io.lockstep.gateway.security.ListenKeyRegistry;
 import io.lockstep.gateway.stream.StreamHub;
 import io.lockstep.gateway.stream.StreamNameResolver;
 import io.lockstep.gateway.websocket.WireClient.Frame;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.settings.testing.Fuzzer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class WebSocketFuzzTest
     /** Netty's leak detector records a stack trace for each use of a buffer. */
     private static final int PIPELINE_BYTES = 1 << 20;
     private static final ObjectMapper MAPPER =
-        new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        JsonNodes.mapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     private HttpFixture http;
 
@@ -100,14 +101,14 @@ class WebSocketFuzzTest
         }
         // An unknown field is skipped without decoding its UTF-8.
         final JsonNode tree = MAPPER.readTree(isUtf8(input) ? input : new String(input, UTF_8).getBytes(UTF_8));
-        assertEquals(tree.path("method").textValue(), message.method());
+        assertEquals(tree.path("method").stringValue(null), message.method());
         assertEquals(tree.hasNonNull("id"), null != message.id());
         if (isUtf8(input) && 2 == new String(input, UTF_8).split("\"params\"").length)
         {
             final JsonNode params = tree.path("params");
             assertEquals(params.isArray() ? params.size() : 0, message.listed().size());
-            params.properties().stream().filter((param) -> param.getValue().isTextual()).forEach((param) ->
-                assertEquals(param.getValue().textValue(), message.named().get(param.getKey()).text()));
+            params.properties().stream().filter((param) -> param.getValue().isString()).forEach((param) ->
+                assertEquals(param.getValue().stringValue(), message.named().get(param.getKey()).text()));
         }
     }
 

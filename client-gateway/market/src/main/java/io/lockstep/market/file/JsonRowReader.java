@@ -1,13 +1,16 @@
 package io.lockstep.market.file;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.lockstep.json.JsonErrors;
+import io.lockstep.json.JsonFactories;
 import org.agrona.CloseHelper;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -25,11 +28,11 @@ final class JsonRowReader implements TextRowReader
 {
     private static final int MAX_CELLS = 1_000;
     private static final int MIN_CELLS = 3;
-    private static final JsonFactory FACTORY = JsonFactory.builder()
+    private static final JsonFactory FACTORY = JsonFactories.builder()
         // Python writes NaN.
         .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-        .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(MAX_RECORD_CHARS).build())
+        .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+        .streamReadConstraints(JsonFactories.readConstraints().maxStringLength(MAX_RECORD_CHARS).build())
         .build();
 
     private final TextSource source;
@@ -48,7 +51,7 @@ final class JsonRowReader implements TextRowReader
         this.source = source;
         try
         {
-            parser = FACTORY.createParser(source.open());
+            parser = FACTORY.createParser(ObjectReadContext.empty(), source.open());
         }
         catch (final IOException ex)
         {
@@ -74,18 +77,18 @@ final class JsonRowReader implements TextRowReader
             }
             return ready.poll();
         }
-        catch (final JsonProcessingException ex)
+        catch (final JacksonIOException ex)
         {
-            throw source.failure(rowCount + 1, ex instanceof JsonEOFException ? "the JSON text is truncated" :
-                "is not valid JSON: " + TextRow.printable(ex.getOriginalMessage()));
+            throw TextSource.unreadable(source.name(), ex.getCause());
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
-            throw TextSource.unreadable(source.name(), ex);
+            throw source.failure(rowCount + 1, ex instanceof UnexpectedEndOfInputException ?
+                "the JSON text is truncated" : "is not valid JSON: " + TextRow.printable(JsonErrors.describe(ex)));
         }
     }
 
-    private void readElement() throws IOException
+    private void readElement()
     {
         switch (parser.currentToken())
         {
@@ -96,18 +99,18 @@ final class JsonRowReader implements TextRowReader
                 parser.nextToken();
                 addRow(readRestOfArray());
             }
-            default -> addRow(List.of(parser.getText()));
+            default -> addRow(List.of(parser.getString()));
         }
     }
 
-    private void readWrapper() throws IOException
+    private void readWrapper()
     {
         final JsonToken token = parser.currentToken();
         if (JsonToken.START_ARRAY == token)
         {
             readArray(null == parser.currentName() ? "" : parser.currentName());
         }
-        else if (JsonToken.END_OBJECT == token && parser.getParsingContext().inRoot())
+        else if (JsonToken.END_OBJECT == token && parser.streamReadContext().inRoot())
         {
             if (null == rowsKey && (rowCount > 0 || rootFields.size() >= MIN_CELLS))
             {
@@ -115,14 +118,14 @@ final class JsonRowReader implements TextRowReader
             }
             rootFields.clear();
         }
-        else if (token.isScalarValue() && 1 == parser.getParsingContext().getNestingDepth())
+        else if (token.isScalarValue() && 1 == parser.streamReadContext().getNestingDepth())
         {
             rootFields.put(parser.currentName(), value());
             requireNarrow(rootFields.size());
         }
     }
 
-    private void readArray(final String key) throws IOException
+    private void readArray(final String key)
     {
         if (parser.nextToken().isStructStart())
         {
@@ -153,7 +156,7 @@ final class JsonRowReader implements TextRowReader
         }
     }
 
-    private List<String> readRestOfArray() throws IOException
+    private List<String> readRestOfArray()
     {
         final List<String> cells = new ArrayList<>();
         for (; JsonToken.END_ARRAY != parser.currentToken(); parser.nextToken())
@@ -164,10 +167,10 @@ final class JsonRowReader implements TextRowReader
         return cells;
     }
 
-    private Map<String, String> readObject() throws IOException
+    private Map<String, String> readObject()
     {
         final Map<String, String> fields = new LinkedHashMap<>();
-        for (String key = parser.nextFieldName(); null != key; key = parser.nextFieldName())
+        for (String key = parser.nextName(); null != key; key = parser.nextName())
         {
             parser.nextToken();
             fields.put(key, value());
@@ -177,14 +180,14 @@ final class JsonRowReader implements TextRowReader
     }
 
     /** A number keeps its digits, because it is never converted to a double. */
-    private String value() throws IOException
+    private String value()
     {
         if (parser.currentToken().isStructStart())
         {
             parser.skipChildren();
             return "[nested]";
         }
-        return parser.getText();
+        return parser.getString();
     }
 
     private void requireNarrow(final int cellCount)

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +21,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The archive as the build made it, unpacked in a folder with a blank in its name. Runs after the package phase. */
 class PackageCheck
@@ -64,7 +64,7 @@ class PackageCheck
         assertEquals(named, files("lib"));
         final Set<String> listed = new TreeSet<>();
         final JsonNode bill = new ObjectMapper().readTree(TARGET.resolve(name + "-sbom.json").toFile());
-        bill.get("components").forEach((component) -> listed.add(component.get("bom-ref").asText()));
+        bill.get("components").forEach((component) -> listed.add(component.get("bom-ref").asString()));
         assertEquals(named, listed);
     }
 

@@ -1,11 +1,12 @@
 package io.lockstep.deploy.monitoring;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
-import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Map;
 
@@ -24,36 +25,43 @@ final class GrafanaDashboard
     private int x;
     private int y;
 
-    private GrafanaDashboard() throws IOException
+    private GrafanaDashboard()
     {
         final DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
         printer.indentArraysWith(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);
-        json = new JsonFactory().createGenerator(text).setPrettyPrinter(printer);
+        json = new JsonFactory().createGenerator(new ObjectWriteContext.Base()
+        {
+            @Override
+            public PrettyPrinter getPrettyPrinter()
+            {
+                return printer;
+            }
+        }, text);
     }
 
-    static String of(final Map<String, Object> dashboard) throws IOException
+    static String of(final Map<String, Object> dashboard)
     {
         return new GrafanaDashboard().write(dashboard);
     }
 
-    private String write(final Map<String, Object> dashboard) throws IOException
+    private String write(final Map<String, Object> dashboard)
     {
         final String name = MonitoringSource.text(dashboard, "name");
         json.writeStartObject();
-        json.writeStringField("uid", "lockstep-" + name);
-        json.writeStringField("title", "Lockstep: " + MonitoringSource.text(dashboard, "title"));
-        json.writeArrayFieldStart("tags");
+        json.writeStringProperty("uid", "lockstep-" + name);
+        json.writeStringProperty("title", "Lockstep: " + MonitoringSource.text(dashboard, "title"));
+        json.writeArrayPropertyStart("tags");
         json.writeString("lockstep");
         json.writeEndArray();
-        json.writeNumberField("schemaVersion", SCHEMA_VERSION);
-        json.writeStringField("refresh", "10s");
-        json.writeObjectFieldStart("time");
-        json.writeStringField("from", "now-1h");
-        json.writeStringField("to", "now");
+        json.writeNumberProperty("schemaVersion", SCHEMA_VERSION);
+        json.writeStringProperty("refresh", "10s");
+        json.writeObjectPropertyStart("time");
+        json.writeStringProperty("from", "now-1h");
+        json.writeStringProperty("to", "now");
         json.writeEndObject();
         writeLinks();
         writeVariables();
-        json.writeArrayFieldStart("panels");
+        json.writeArrayPropertyStart("panels");
         int id = 1;
         for (final Map<String, Object> panel : MonitoringSource.panels(dashboard))
         {
@@ -66,87 +74,87 @@ final class GrafanaDashboard
     }
 
     /** To the other dashboards. */
-    private void writeLinks() throws IOException
+    private void writeLinks()
     {
-        json.writeArrayFieldStart("links");
+        json.writeArrayPropertyStart("links");
         json.writeStartObject();
-        json.writeStringField("type", "dashboards");
-        json.writeStringField("title", "Lockstep");
-        json.writeArrayFieldStart("tags");
+        json.writeStringProperty("type", "dashboards");
+        json.writeStringProperty("title", "Lockstep");
+        json.writeArrayPropertyStart("tags");
         json.writeString("lockstep");
         json.writeEndArray();
-        json.writeBooleanField("keepTime", true);
+        json.writeBooleanProperty("keepTime", true);
         json.writeEndObject();
         json.writeEndArray();
     }
 
     /** Which Prometheus to ask. */
-    private void writeVariables() throws IOException
+    private void writeVariables()
     {
-        json.writeObjectFieldStart("templating");
-        json.writeArrayFieldStart("list");
+        json.writeObjectPropertyStart("templating");
+        json.writeArrayPropertyStart("list");
         json.writeStartObject();
-        json.writeStringField("name", "datasource");
-        json.writeStringField("type", "datasource");
-        json.writeStringField("query", "prometheus");
-        json.writeStringField("label", "Prometheus");
+        json.writeStringProperty("name", "datasource");
+        json.writeStringProperty("type", "datasource");
+        json.writeStringProperty("query", "prometheus");
+        json.writeStringProperty("label", "Prometheus");
         json.writeEndObject();
         json.writeEndArray();
         json.writeEndObject();
     }
 
-    private void writePanel(final int id, final Map<String, Object> panel) throws IOException
+    private void writePanel(final int id, final Map<String, Object> panel)
     {
         final String type = panel.getOrDefault("type", "timeseries").toString();
         final boolean isGraph = "timeseries".equals(type);
         json.writeStartObject();
-        json.writeNumberField("id", id);
-        json.writeStringField("title", MonitoringSource.text(panel, "title"));
-        json.writeStringField("type", type);
+        json.writeNumberProperty("id", id);
+        json.writeStringProperty("title", MonitoringSource.text(panel, "title"));
+        json.writeStringProperty("type", type);
         writeSource();
         writePlace(isGraph ? GRAPH_WIDTH : FIGURE_WIDTH, isGraph ? GRAPH_HEIGHT : FIGURE_HEIGHT);
-        json.writeObjectFieldStart("fieldConfig");
-        json.writeObjectFieldStart("defaults");
-        json.writeStringField("unit", panel.getOrDefault("unit", "short").toString());
+        json.writeObjectPropertyStart("fieldConfig");
+        json.writeObjectPropertyStart("defaults");
+        json.writeStringProperty("unit", panel.getOrDefault("unit", "short").toString());
         json.writeEndObject();
-        json.writeArrayFieldStart("overrides");
+        json.writeArrayPropertyStart("overrides");
         json.writeEndArray();
         json.writeEndObject();
-        json.writeArrayFieldStart("targets");
+        json.writeArrayPropertyStart("targets");
         char refId = 'A';
         for (final Map<String, Object> series : MonitoringSource.series(panel))
         {
             json.writeStartObject();
-            json.writeStringField("refId", String.valueOf(refId++));
+            json.writeStringProperty("refId", String.valueOf(refId++));
             writeSource();
-            json.writeStringField("expr", MonitoringSource.text(series, "expr"));
-            json.writeStringField("legendFormat", MonitoringSource.text(series, "legend"));
+            json.writeStringProperty("expr", MonitoringSource.text(series, "expr"));
+            json.writeStringProperty("legendFormat", MonitoringSource.text(series, "legend"));
             json.writeEndObject();
         }
         json.writeEndArray();
         json.writeEndObject();
     }
 
-    private void writeSource() throws IOException
+    private void writeSource()
     {
-        json.writeObjectFieldStart("datasource");
-        json.writeStringField("type", "prometheus");
-        json.writeStringField("uid", "${datasource}");
+        json.writeObjectPropertyStart("datasource");
+        json.writeStringProperty("type", "prometheus");
+        json.writeStringProperty("uid", "${datasource}");
         json.writeEndObject();
     }
 
-    private void writePlace(final int width, final int height) throws IOException
+    private void writePlace(final int width, final int height)
     {
         if (x + width > COLUMNS)
         {
             x = 0;
             y += height;
         }
-        json.writeObjectFieldStart("gridPos");
-        json.writeNumberField("x", x);
-        json.writeNumberField("y", y);
-        json.writeNumberField("w", width);
-        json.writeNumberField("h", height);
+        json.writeObjectPropertyStart("gridPos");
+        json.writeNumberProperty("x", x);
+        json.writeNumberProperty("y", y);
+        json.writeNumberProperty("w", width);
+        json.writeNumberProperty("h", height);
         json.writeEndObject();
         x += width;
     }

@@ -1,14 +1,16 @@
 package io.lockstep.gateway.api.market;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.gateway.api.Params;
 import io.lockstep.gateway.error.ApiErrors;
+import io.lockstep.json.JsonFactories;
 import io.lockstep.projection.Instrument;
 import io.lockstep.projection.ReferenceData;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,7 +27,7 @@ import java.util.function.Function;
  */
 record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus status)
 {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     static InstrumentSelection of(final Params params, final Function<String, Instrument> instruments)
     {
@@ -96,13 +98,13 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
     static List<String> strings(final String name, final String json)
     {
         final List<String> strings = new ArrayList<>();
-        try (JsonParser parser = JSON.createParser(json))
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json))
         {
             if (JsonToken.START_ARRAY == parser.nextToken())
             {
                 while (JsonToken.VALUE_STRING == parser.nextToken())
                 {
-                    strings.add(parser.getText());
+                    strings.add(parser.getString());
                 }
                 if (JsonToken.END_ARRAY == parser.currentToken() && null == parser.nextToken())
                 {
@@ -110,7 +112,7 @@ record InstrumentSelection(List<Instrument> named, boolean isOne, SymbolStatus s
                 }
             }
         }
-        catch (final IOException ex)
+        catch (final JacksonException ex)
         {
             // Malformed JSON gets the same error, below.
         }

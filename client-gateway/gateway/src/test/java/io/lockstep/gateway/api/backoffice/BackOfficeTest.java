@@ -1,7 +1,5 @@
 package io.lockstep.gateway.api.backoffice;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.api.WholeHistory;
 import io.lockstep.gateway.cluster.Outcome;
@@ -10,6 +8,7 @@ import io.lockstep.gateway.model.ReadModel;
 import io.lockstep.gateway.model.RestartedModel;
 import io.lockstep.gateway.model.history.TrailCoverage;
 import io.lockstep.gateway.security.ApiKeyFile;
+import io.lockstep.json.JsonNodes;
 import io.lockstep.sbe.client.CancelOrderDecoder;
 import io.lockstep.sbe.client.DepositDecoder;
 import io.lockstep.sbe.client.NewOrderDecoder;
@@ -27,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -98,7 +99,7 @@ class BackOfficeTest
             final JsonNode page = get(route, query + cursor);
             assertTrue(page.get("incomplete").isNull(), page.toString());
             items.addAll(texts(page.get("items"), fields));
-            cursor = page.get("next").isNull() ? null : "&cursor=" + page.get("next").asText();
+            cursor = page.get("next").isNull() ? null : "&cursor=" + page.get("next").asString();
         }
         return items;
     }
@@ -107,7 +108,7 @@ class BackOfficeTest
     {
         final List<String> texts = new ArrayList<>();
         items.forEach((item) -> texts.add(
-            Stream.of(fields).map((field) -> item.get(field).asText()).collect(Collectors.joining(" "))));
+            Stream.of(fields).map((field) -> JsonNodes.text(item.get(field))).collect(Collectors.joining(" "))));
         return texts;
     }
 
@@ -139,7 +140,7 @@ class BackOfficeTest
         assertEquals(
             List.of("BTC 8999.98999995 0.01000005"), texts(account.get("balances"), "asset", "available", "held"));
         assertEquals(
-            "accountId: no account has the id 7", ask("GET", "account", "accountId=7", 404).get("detail").asText());
+            "accountId: no account has the id 7", ask("GET", "account", "accountId=7", 404).get("detail").asString());
         ask("GET", "account", "apiKey=admin", 404);
         ask("GET", "account", "apiKey=read", 404);
     }
@@ -195,7 +196,7 @@ class BackOfficeTest
         final JsonNode oldest = get("orders", "accountId=1001&endTime=" + (script.timeMs() - 2 * count + 119));
         assertEquals(10, oldest.get("items").size());
         assertEquals(
-            "older orders may be missing: the CQL store cannot be reached", oldest.get("incomplete").asText());
+            "older orders may be missing: the CQL store cannot be reached", oldest.get("incomplete").asString());
         assertTrue(ask("GET", "order", "orderId=1", 404).toString().contains("the CQL store cannot be reached"));
 
         http.store = http.everything();
@@ -205,7 +206,7 @@ class BackOfficeTest
         assertEquals(found, get("order", "accountId=1001&clientOrderId=a1"));
         assertEquals(
             "orderId: no order of account 1002 has the id 1",
-            ask("GET", "order", "accountId=1002&orderId=1", 404).get("detail").asText());
+            ask("GET", "order", "accountId=1002&orderId=1", 404).get("detail").asString());
     }
 
     private void rename(final long orderId, final String oldId, final String newId)
@@ -227,7 +228,7 @@ class BackOfficeTest
         }
 
         cancel(1, 0);
-        assertEquals("CANCELED", get("order", "accountId=1001&clientOrderId=a1").at("/order/status").asText());
+        assertEquals("CANCELED", get("order", "accountId=1001&clientOrderId=a1").at("/order/status").asString());
         script.limit(2, ALICE, Side.SELL, TimeInForce.GTC, PRICE, 10_000, "a1");
         assertEquals(2, get("order", "accountId=1001&clientOrderId=a1").at("/order/orderId").asLong());
     }
@@ -246,7 +247,7 @@ class BackOfficeTest
         assertTrue(ask("GET", "order", query, 404).toString().contains("the CQL store cannot be reached"));
 
         http.store = http.everything();
-        assertEquals("renamed", get("order", query).at("/order/clientOrderId").asText());
+        assertEquals("renamed", get("order", query).at("/order/clientOrderId").asString());
     }
 
     @Test
@@ -270,8 +271,8 @@ class BackOfficeTest
         assertEquals(
             List.of("REJECTED null null", "ACCEPTED 50000.00 0.010000", "FILL 50000.00 0.004000",
             "REDUCED null 0.009000", "CLOSED null null"), texts(found.get("life"), "event", "price", "quantity"));
-        assertEquals("CANCELED by AbCdEfGh... with CancelOrder: ticket 17", found.at("/life/4/detail").asText());
-        assertTrue(found.get("incomplete").asText().startsWith("changes of price may be missing"));
+        assertEquals("CANCELED by AbCdEfGh... with CancelOrder: ticket 17", found.at("/life/4/detail").asString());
+        assertTrue(found.get("incomplete").asString().startsWith("changes of price may be missing"));
         assertEquals(found.get("order"), get("order", "orderId=1").get("order"));
     }
 
@@ -325,7 +326,7 @@ class BackOfficeTest
     @Test
     void shouldListTheCommandsOfTheAuditTrailAfterAWrongName()
     {
-        final String detail = ask("GET", "audit", "command=Freeze", 400).get("detail").asText();
+        final String detail = ask("GET", "audit", "command=Freeze", 400).get("detail").asString();
         assertTrue(
             detail.matches("command: must be one of AdjustBalance, .*CancelOrder, .*Withdraw, not Freeze"), detail);
         assertFalse(detail.contains("Report") || detail.contains("NewOrder"), detail);
@@ -344,7 +345,7 @@ class BackOfficeTest
         sell(1);
         script.reduced(1, ALICE, Side.SELL, 500, CloseReason.SELF_TRADE)
             .reduced(1, ALICE, Side.SELL, 1_000, CloseReason.USER_REQUEST);
-        assertEquals("0.010000", get("order", "orderId=1").at("/life/0/quantity").asText());
+        assertEquals("0.010000", get("order", "orderId=1").at("/life/0/quantity").asString());
     }
 
     @Test
@@ -357,7 +358,7 @@ class BackOfficeTest
         RestartedModel.restart(http.cluster.model, ALICE, 0);
         assertEquals(
             "older changes may be missing: the CQL store cannot be reached",
-            get("audit", "").get("incomplete").asText());
+            get("audit", "").get("incomplete").asString());
         script.rejected(ALICE, NewOrderDecoder.TEMPLATE_ID, RejectCode.INSUFFICIENT_BALANCE, "new").account(7);
 
         final WholeHistory store = (WholeHistory)http.everything();
@@ -368,9 +369,9 @@ class BackOfficeTest
         assertEquals(List.of("old"), all("rejects", "accountId=1001&clientOrderId=old", "requestId"));
 
         store.coverage = new TrailCoverage(1, restartSeq - 2);
-        assertTrue(get("audit", "").get("incomplete").asText().endsWith(", this needs " + restartSeq));
+        assertTrue(get("audit", "").get("incomplete").asString().endsWith(", this needs " + restartSeq));
         store.coverage = new TrailCoverage(3, restartSeq);
-        assertTrue(get("rejects", "accountId=1001").get("incomplete").asText().contains("from event 3 on"));
+        assertTrue(get("rejects", "accountId=1001").get("incomplete").asString().contains("from event 3 on"));
     }
 
     @Test

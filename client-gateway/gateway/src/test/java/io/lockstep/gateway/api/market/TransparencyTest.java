@@ -1,7 +1,5 @@
 package io.lockstep.gateway.api.market;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.model.EventScript;
 import io.lockstep.sbe.common.Side;
@@ -12,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -92,14 +92,14 @@ class TransparencyTest
         for (final String symbol : new String[]{"BTC/USDT", "BTCUSDT", "BTC_USDT"})
         {
             final JsonNode result = result(http.get(BEFORE + symbol));
-            assertEquals("BTC/USDT", result.get("symbol").asText());
-            assertEquals("XTST", result.get("venue").asText());
+            assertEquals("BTC/USDT", result.get("symbol").asString());
+            assertEquals("XTST", result.get("venue").asString());
             assertEquals(0, result.get("bids").size());
             assertEquals(10, result.get("asks").size());
             final JsonNode best = result.get("asks").get(0);
-            assertEquals("SELL 50000.00 1.500000 2", best.get("side").asText() + ' ' + best.get("price").asText() +
-                ' ' + best.get("qty").asText() + ' ' + best.get("count"));
-            assertTrue(best.get("publication_ts").asText().matches("\\d{4}-\\d\\d-\\d\\dT[0-9:]{8}\\.\\d{6}Z"));
+            assertEquals("SELL 50000.00 1.500000 2", best.get("side").asString() + ' ' + best.get("price").asString() +
+                ' ' + best.get("qty").asString() + ' ' + best.get("count"));
+            assertTrue(best.get("publication_ts").asString().matches("\\d{4}-\\d\\d-\\d\\dT[0-9:]{8}\\.\\d{6}Z"));
         }
     }
 
@@ -115,8 +115,8 @@ class TransparencyTest
         assertEquals(List.of(2L), ids("&count=1&to_ts=" + second));
         assertEquals(List.of(3L), ids("&from_ts=" + third));
         final JsonNode trade = result(http.get(AFTER + "&from_ts=" + third)).get("trades").get(0);
-        assertEquals("50000.00 0.000010", trade.get("price").asText() + ' ' + trade.get("quantity").asText());
-        assertEquals(third, Instant.parse(trade.get("trade_ts").asText()));
+        assertEquals("50000.00 0.000010", trade.get("price").asString() + ' ' + trade.get("quantity").asString());
+        assertEquals(third, Instant.parse(trade.get("trade_ts").asString()));
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.api.order;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -170,7 +170,7 @@ class CancelRoutesTest
         final String list = cancelList("/api/v3/orderList", "orderListId=10");
         assertEquals(list, cancelList(ORDER, "orderId=11"));
         final JsonNode told = MAPPER.readTree(list);
-        assertEquals("ALL_DONE", told.get("listOrderStatus").asText());
+        assertEquals("ALL_DONE", told.get("listOrderStatus").asString());
         assertEquals(2, told.get("orderReports").size());
     }
 

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.api.order;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.cluster.ClusterCommand;
 import io.lockstep.gateway.cluster.ClusterCommand.CancelOrder;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -99,11 +99,11 @@ class CancelThenPlaceHandlerTest
         final JsonNode answer = MAPPER.readTree(response.body());
         assertEquals(code, answer.path("code").asInt());
         final JsonNode data = 200 == status ? answer : answer.get("data");
-        assertEquals(cancelResult, data.get("cancelResult").asText());
-        assertEquals(orderResult, data.get("newOrderResult").asText());
+        assertEquals(cancelResult, data.get("cancelResult").asString());
+        assertEquals(orderResult, data.get("newOrderResult").asString());
         if (null == cancelCode)
         {
-            assertEquals("CANCELED", data.at("/cancelResponse/status").asText());
+            assertEquals("CANCELED", data.at("/cancelResponse/status").asString());
         }
         else
         {
@@ -111,7 +111,7 @@ class CancelThenPlaceHandlerTest
         }
         if (null == orderCode)
         {
-            assertEquals("c2", data.at("/newOrderResponse/clientOrderId").asText());
+            assertEquals("c2", data.at("/newOrderResponse/clientOrderId").asString());
         }
         else
         {

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.api.order;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.api.HttpFixture;
 import io.lockstep.gateway.api.RequestWeights;
 import io.lockstep.gateway.cluster.ClusterCommand;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -104,12 +104,12 @@ public class OrderBatchTest
             "POST", "/api/v3/order", OrderRoutesTest.LIMIT + "&newClientOrderId=c1", http.alice).body();
         assertEquals(MAPPER.readTree(alone), answers.get(0));
         assertEquals(-2010, answers.get(1).get("code").asInt());
-        assertEquals("INSUFFICIENT_BALANCE", answers.get(1).get("reject").asText());
+        assertEquals("INSUFFICIENT_BALANCE", answers.get(1).get("reject").asString());
         assertEquals(-1121, answers.get(2).get("code").asInt());
-        assertEquals("Invalid symbol.", answers.get(2).get("msg").asText());
+        assertEquals("Invalid symbol.", answers.get(2).get("msg").asString());
         assertEquals(-1104, answers.get(3).get("code").asInt());
         assertEquals(-1101, answers.get(4).get("code").asInt());
-        assertEquals("c6", answers.get(5).get("clientOrderId").asText());
+        assertEquals("c6", answers.get(5).get("clientOrderId").asString());
     }
 
     @Test
@@ -123,7 +123,7 @@ public class OrderBatchTest
         assertEquals(ids, sentIds());
         for (int i = 0; i < count; i++)
         {
-            assertEquals(ids.get(i), answers.get(i).path("clientOrderId").asText(), answers.toString());
+            assertEquals(ids.get(i), answers.get(i).path("clientOrderId").asString(), answers.toString());
         }
     }
 
@@ -191,9 +191,9 @@ public class OrderBatchTest
         final JsonNode byId = answers(cancel("symbol=BTCUSDT&orderIdList=" + encoded("[7, \"x\", 42]")));
         assertEquals(-2011, byId.get(0).get("code").asInt());
         assertEquals(-1100, byId.get(1).get("code").asInt());
-        assertEquals("CANCELED", byId.get(2).get("status").asText());
+        assertEquals("CANCELED", byId.get(2).get("status").asString());
         final JsonNode byName = answers(cancel("symbol=BTCUSDT&origClientOrderIdList=" + encoded("[\"c1\"]")));
-        assertEquals("c1", byName.get(0).get("origClientOrderId").asText());
+        assertEquals("c1", byName.get(0).get("origClientOrderId").asString());
         assertEquals(
             List.of(
                 new CancelOrder(HttpFixture.ALICE, 1, 7, null), new CancelOrder(HttpFixture.ALICE, 1, 42, null),

@@ -1,7 +1,5 @@
 package io.lockstep.gateway.api.order;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.client.OrderListRequest;
 import io.lockstep.client.OrderRequest;
 import io.lockstep.gateway.api.HttpFixture;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -165,9 +165,9 @@ class OrderListRoutesTest
     {
         script.oto(20, ALICE, 5_000_000, 10_000, 6_000_000);
         final JsonNode list = ok(http.signed("GET", "/api/v3/orderList", "orderListId=20", http.alice));
-        assertEquals("OTO", list.get("contingencyType").asText());
+        assertEquals("OTO", list.get("contingencyType").asString());
         final JsonNode pending = ok(http.signed("GET", "/api/v3/order", "symbol=BTCUSDT&orderId=21", http.alice));
-        assertEquals("PENDING_NEW", pending.get("status").asText());
+        assertEquals("PENDING_NEW", pending.get("status").asString());
         assertEquals(false, pending.get("isWorking").asBoolean());
         assertEquals(2, ok(http.signed("GET", "/api/v3/openOrders", "symbol=BTCUSDT", http.alice)).size());
         assertEquals(0, http.cluster.model.book(1).orderCount(Side.SELL, 6_000_000));
@@ -176,13 +176,13 @@ class OrderListRoutesTest
             .more().trade(1, 20, ALICE, 30, HttpFixture.BOB, 5_000_000, 10_000, Side.SELL)
             .placed(21, ALICE, 6_000_000, 10_000);
         assertEquals("NEW", ok(
-            http.signed("GET", "/api/v3/order", "symbol=BTCUSDT&orderId=21", http.alice)).get("status").asText());
+            http.signed("GET", "/api/v3/order", "symbol=BTCUSDT&orderId=21", http.alice)).get("status").asString());
         assertEquals(1, http.cluster.model.book(1).orderCount(Side.SELL, 6_000_000));
         assertEquals(20, ok(
             http.signed("GET", "/api/v3/myTrades", "symbol=BTCUSDT", http.alice)).get(0).get("orderListId").asInt());
         script.closed(21, ALICE, Side.SELL, OrderStatus.CANCELED, CloseReason.USER_REQUEST, 0, 0, 1_000_000);
         assertEquals("ALL_DONE", ok(http.signed("GET", "/api/v3/orderList", "orderListId=20", http.alice))
-            .get("listOrderStatus").asText());
+            .get("listOrderStatus").asString());
     }
 
     @Test
@@ -193,8 +193,8 @@ class OrderListRoutesTest
             .more().trade(1, 20, ALICE, 30, HttpFixture.BOB, 5_000_000, 10_000, Side.SELL)
             .closed(21, ALICE, Side.SELL, OrderStatus.EXPIRED, CloseReason.INSUFFICIENT_BALANCE, 0, 0, 0);
         final JsonNode list = ok(http.signed("GET", "/api/v3/orderList", "orderListId=20", http.alice));
-        assertEquals("REJECT", list.get("listOrderStatus").asText());
-        assertEquals("ALL_DONE", list.get("listStatusType").asText());
+        assertEquals("REJECT", list.get("listOrderStatus").asString());
+        assertEquals("ALL_DONE", list.get("listStatusType").asString());
     }
 
     @Test
@@ -209,7 +209,7 @@ class OrderListRoutesTest
             "{\"symbol\":\"BTCUSDT\",\"orderId\":11,\"clientOrderId\":\"stop-10\"}]",
             placed.toString().substring(0, placed.toString().indexOf(",\"orderReports\"")));
         assertEquals(10, placed.at("/orderReports/1/orderListId").asInt());
-        assertEquals("40000.00", placed.at("/orderReports/1/stopPrice").asText());
+        assertEquals("40000.00", placed.at("/orderReports/1/stopPrice").asString());
         assertEquals(10, ok(http.signed("GET", "/api/v3/order", "symbol=BTCUSDT&orderId=11", http.alice))
             .get("orderListId").asInt());
 
@@ -222,9 +222,9 @@ class OrderListRoutesTest
 
         final JsonNode cancelled = ok(
             http.signed("DELETE", "/api/v3/orderList", "symbol=BTCUSDT&orderListId=10", http.alice));
-        assertEquals("ALL_DONE", cancelled.get("listOrderStatus").asText());
-        assertEquals("CANCELED", cancelled.at("/orderReports/0/status").asText());
-        assertEquals("CANCELED", cancelled.at("/orderReports/1/status").asText());
+        assertEquals("ALL_DONE", cancelled.get("listOrderStatus").asString());
+        assertEquals("CANCELED", cancelled.at("/orderReports/0/status").asString());
+        assertEquals("CANCELED", cancelled.at("/orderReports/1/status").asString());
         assertEquals(
             new CancelOrderList(ALICE, 1, 10, null, null), http.cluster.commands.getLast());
         assertEquals("[]", ok(http.signed("GET", "/api/v3/openOrderList", "", http.alice)).toString());
@@ -292,8 +292,8 @@ class OrderListRoutesTest
         assertEquals(List.of(20, 30, 40), all("startTime=" + secondMs));
         assertEquals(List.of(10), all("endTime=" + (secondMs - 1)));
         final JsonNode list = ok(http.signed("GET", "/api/v3/orderList", "orderListId=20", http.alice));
-        assertEquals("ALL_DONE", list.get("listOrderStatus").asText());
-        assertEquals("stop-20", list.at("/orders/1/clientOrderId").asText());
+        assertEquals("ALL_DONE", list.get("listOrderStatus").asString());
+        assertEquals("stop-20", list.at("/orders/1/clientOrderId").asString());
         assertEquals(list, ok(http.signed("GET", "/api/v3/orderList", "origClientOrderId=list-20", http.alice)));
         for (final String query : List.of("orderListId=20&origClientOrderId=list-10", "orderListId=21",
             "origClientOrderId=list-21"))
@@ -331,7 +331,7 @@ class OrderListRoutesTest
         assertTrue(response.body().contains("the client's id of list 10 is list-10, not list-1"), response.body());
         assertTrue(http.cluster.commands.isEmpty());
         assertEquals("ALL_DONE", ok(http.signed("DELETE", "/api/v3/orderList", request + "0", http.alice))
-            .get("listOrderStatus").asText());
+            .get("listOrderStatus").asString());
         assertEquals(List.of(new CancelOrderList(ALICE, 1, 10, null, null)), http.cluster.commands);
     }
 
@@ -351,11 +351,11 @@ class OrderListRoutesTest
         };
         final JsonNode cancelled = ok(http.signed("DELETE", "/api/v3/openOrders", "symbol=BTCUSDT", http.alice));
         assertEquals(2, cancelled.size(), cancelled::toString);
-        assertEquals("ALL_DONE", cancelled.at("/0/listStatusType").asText());
-        assertEquals("list-10", cancelled.at("/0/listClientOrderId").asText());
+        assertEquals("ALL_DONE", cancelled.at("/0/listStatusType").asString());
+        assertEquals("list-10", cancelled.at("/0/listClientOrderId").asString());
         assertEquals(2, cancelled.at("/0/orderReports").size());
-        assertEquals("stop-10", cancelled.at("/0/orderReports/1/origClientOrderId").asText());
-        assertEquals("alone", cancelled.at("/1/origClientOrderId").asText());
+        assertEquals("stop-10", cancelled.at("/0/orderReports/1/origClientOrderId").asString());
+        assertEquals("alone", cancelled.at("/1/origClientOrderId").asString());
     }
 
     @Test
@@ -372,8 +372,8 @@ class OrderListRoutesTest
         final JsonNode placed = ok(http.signed("POST", "/api/v3/orderList/oto", "symbol=BTCUSDT&workingType=LIMIT" +
             "&workingSide=BUY&workingPrice=50000&workingQuantity=0.01&workingTimeInForce=GTC&pendingSide=SELL" +
             "&pendingQuantity=0.01&pendingType=LIMIT_MAKER&pendingPrice=60000&newOrderRespType=FULL", http.alice));
-        assertEquals("FILLED", placed.at("/orderReports/0/status").asText());
-        assertEquals("50000.00", placed.at("/orderReports/0/fills/0/price").asText());
+        assertEquals("FILLED", placed.at("/orderReports/0/status").asString());
+        assertEquals("50000.00", placed.at("/orderReports/0/fills/0/price").asString());
         assertEquals("[]", placed.at("/orderReports/1/fills").toString());
     }
 

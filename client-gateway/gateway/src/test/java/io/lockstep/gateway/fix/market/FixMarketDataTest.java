@@ -1,6 +1,5 @@
 package io.lockstep.gateway.fix.market;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.fix.FixKey;
@@ -15,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import quickfix.Group;
 import quickfix.Message;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -92,7 +92,8 @@ class FixMarketDataTest
             place(ALICE, "side=BUY&price=200&quantity=100");
             final List<String> expected = new ArrayList<>();
             new ObjectMapper().readTree(exchange.get("/api/v3/trades?symbol=BTCUSDT&limit=1000")).forEach((trade) ->
-                expected.add(trade.get("id") + " " + trade.get("price").asText() + ' ' + trade.get("qty").asText()));
+                expected.add(
+                    trade.get("id") + " " + trade.get("price").asString() + ' ' + trade.get("qty").asString()));
             while (!trades.trades.contains(expected.getLast()))
             {
                 apply(client.next());
