@@ -57,7 +57,8 @@ public final class SessionHostPrefetcher
     public void poll()
     {
         final long nowNs = System.nanoTime();
-        if (nowNs - scanDeadlineNs >= 0)
+        final boolean isScanDue = nowNs - scanDeadlineNs >= 0;
+        if (isScanDue)
         {
             scanDeadlineNs = nowNs + SCAN_INTERVAL_NS;
             isScanRequested = true;
@@ -72,7 +73,11 @@ public final class SessionHostPrefetcher
             knownSessions = scanned;
             hosts = scanned.stream().flatMap(this::hostsOf).collect(Collectors.toSet());
         }
-        members.clients().retain(hosts);
+        // Without named sessions there is nothing to prefetch, and evictions can wait for the next scan.
+        if (isScanDue || !hosts.isEmpty())
+        {
+            members.clients().retain(hosts);
+        }
     }
 
     private Stream<String> hostsOf(final Session session)
