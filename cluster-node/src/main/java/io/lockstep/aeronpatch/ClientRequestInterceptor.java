@@ -75,7 +75,7 @@ public final class ClientRequestInterceptor
                 (Long2ObjectHashMap<?>)Reflection.read(Reflection.read(agent, "sessionManager"), "sessionByIdMap"));
             assembler.set(adapter, new ControlledFragmentAssembler(interceptor::onIngress));
 
-            ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->
+            ConsensusInterceptor.of(agent).add((next) -> (buffer, offset, length, frame) ->
             {
                 if (interceptor.isQuery(buffer, offset))
                 {

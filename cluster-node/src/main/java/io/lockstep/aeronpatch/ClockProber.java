@@ -57,7 +57,7 @@ public final class ClockProber
         {
             final Object agent = Reflection.read(consensusModule, "conductor");
             members = (ClusterMember[])Reflection.read(agent, "activeMembers");
-            ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->
+            ConsensusInterceptor.of(agent).add((next) -> (buffer, offset, length, frame) ->
             {
                 onMessage(buffer, offset, length);
                 next.onFragment(buffer, offset, length, frame);

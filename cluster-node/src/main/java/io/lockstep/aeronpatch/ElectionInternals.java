@@ -76,11 +76,12 @@ final class ElectionInternals
     /** Call it before the service container is launched, because the first election starts then. */
     void intercept(final UnaryOperator<FragmentHandler> wrapper)
     {
-        call(() ->
-        {
-            ConsensusInterceptor.install(agent, wrapper);
-            return null;
-        });
+        interceptor().add(wrapper);
+    }
+
+    ConsensusInterceptor interceptor()
+    {
+        return call(() -> ConsensusInterceptor.of(agent));
     }
 
     ElectionState state()

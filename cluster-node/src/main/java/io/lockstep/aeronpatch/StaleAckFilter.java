@@ -41,7 +41,7 @@ public final class StaleAckFilter
     public static void install(final ConsensusModule consensusModule, final ConsensusThreadExecutor executor)
     {
         final StaleAckFilter filter = new StaleAckFilter(consensusModule);
-        filter.election.intercept(
+        filter.election.interceptor().addForAllMessages(
             (next) -> (buffer, offset, length, frame) -> filter.onMessage(next, buffer, offset, length, frame));
         executor.runDuringElections(consensusModule.context().electionStateCounter(), filter::onCycle);
     }

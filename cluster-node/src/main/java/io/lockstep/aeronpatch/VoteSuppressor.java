@@ -48,7 +48,7 @@ public final class VoteSuppressor
             election = Reflection.field(agent.getClass(), "election");
             leaderHeardNs = Reflection.field(agent.getClass(), "timeOfLastLeaderUpdateNs");
             canvassedNs = Reflection.field(election.getType(), "timeOfLastUpdateNs");
-            ConsensusInterceptor.install(agent, (next) -> (buffer, offset, length, frame) ->
+            ConsensusInterceptor.of(agent).add((next) -> (buffer, offset, length, frame) ->
             {
                 if (hasCaughtUp || admits(buffer, offset))
                 {
@@ -61,7 +61,7 @@ public final class VoteSuppressor
             throw Reflection.unreachable(ex);
         }
         CandidacyGuard.install(consensusModule, executor, () -> hasCaughtUp || this.mayCreate);
-        executor.runAfterEachCycle(this::onCycle);
+        executor.runDuringElections(context.electionStateCounter(), this::onCycle);
     }
 
     /** Thread-safe. */

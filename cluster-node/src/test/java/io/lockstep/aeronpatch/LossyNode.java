@@ -65,6 +65,7 @@ final class LossyNode
     private volatile FragmentHandler unguarded;
     private volatile boolean isPaused;
     private volatile boolean isResumed;
+    private FragmentHandler guards;
     private Consumer<DirectBuffer> receiver;
 
     LossyNode(final ExchangeNode node) throws Exception
@@ -75,7 +76,14 @@ final class LossyNode
         context = module.context();
         election = new ElectionInternals(module);
         log = new LogPositionReader(module);
-        executor(node).run(() -> election.intercept((next) -> (buffer, offset, length, frame) ->
+        executor(node).run(this::filterMessages);
+    }
+
+    private void filterMessages()
+    {
+        // A delivered message passes all guards, also if it follows a position that bypasses them.
+        election.intercept((next) -> guards = next);
+        election.interceptor().addForAllMessages((next) -> (buffer, offset, length, frame) ->
         {
             final int templateId = header.wrap(buffer, offset).templateId();
             final boolean isIgnoredLeader = NewLeadershipTermDecoder.TEMPLATE_ID == templateId &&
@@ -84,9 +92,9 @@ final class LossyNode
             {
                 (null == unguarded ? next : unguarded).onFragment(buffer, offset, length, frame);
             }
-            receiver = (message) -> next.onFragment(message, 0, message.capacity(), frame);
+            receiver = (message) -> guards.onFragment(message, 0, message.capacity(), frame);
             receiveNow();
-        }));
+        });
     }
 
     /** Delivers the messages that await the node's next one. Call it on the consensus thread. */
