@@ -3,6 +3,7 @@ package io.lockstep.client;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.Java17Locator;
+import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
@@ -87,9 +88,8 @@ class ExampleProjectIT
             cluster.archiveEndpoints(), keyFile(TestPrincipals.BRIDGE), folder.resolve("checkpoint").toString());
     }
 
-    private long savedEventSeq()
+    private static long firstNumberIn(final Path file)
     {
-        final Path file = folder.resolve("checkpoint");
         return Files.exists(file) ? Long.parseLong(assertDoesNotThrow(() -> Files.readString(file)).split(" ")[0]) : 0;
     }
 
@@ -105,7 +105,7 @@ class ExampleProjectIT
             program.awaitOutput("trade 1 in instrument 1, 10000 at 5000000");
             // The program prints a trade before it saves the checkpoint.
             final long eventSeq = cluster.node(0).status().eventSeq();
-            Await.until("the checkpoint is saved", () -> savedEventSeq() >= eventSeq);
+            Await.until("the checkpoint is saved", () -> firstNumberIn(folder.resolve("checkpoint")) >= eventSeq);
             program.stop();
         }
         placeOrder("sell-2");
@@ -117,6 +117,28 @@ class ExampleProjectIT
         }
         final String[] left = new File("/dev/shm").list((dir, name) -> name.contains(userName));
         assertTrue(null == left || 0 == left.length, () -> "left behind: " + String.join(", ", left));
+    }
+
+    /** There is no gateway to replay a missed fill, so the order trades only after the program has logged on. */
+    @Test
+    @Order(2)
+    void shouldFollowTheFillsAfterTheSavedNumber() throws Exception
+    {
+        final long accountSeq =
+            TestClient.report(trading.limit(1002, Side.SELL, PRICE, QUANTITY, "sell-followed").get(0)).accountSeq();
+        final Path file = Files.writeString(folder.resolve("fills"), accountSeq + " 0");
+        try (Program program = ExampleProject.start(ExampleProject.OPTIONS, "com.example.FollowFills",
+            cluster.ingressEndpoints(), keyFile(TestPrincipals.TRADER_1002), "1002", file.toString()))
+        {
+            Await.until("the program has logged on",
+                () -> cluster.node(0).status().issuedPrincipals().sessionsFromFile(TestPrincipals.TRADER_1002) > 0);
+
+            trading.limit(1001, Side.BUY, PRICE, QUANTITY, "buy-followed");
+
+            program.awaitOutput(": 10000 at 5000000");
+            Await.until("the fill's number is saved", () -> firstNumberIn(file) == accountSeq + 1);
+            program.stop();
+        }
     }
 
     @ParameterizedTest
