@@ -140,7 +140,7 @@ class StalledTakeoverTest
         leader.restartElection();
         Await.until("the leader has won again", () -> leader.votedTermId() > termId && leader.isElected());
 
-        cluster.kill(third.id);
+        cluster.stop(third.id);
         // Release 0.7.0 sends no clock probes.
         leader.hearsOnly(ACK, CANVASS, VoteDecoder.TEMPLATE_ID, CatchupPositionDecoder.TEMPLATE_ID);
 
