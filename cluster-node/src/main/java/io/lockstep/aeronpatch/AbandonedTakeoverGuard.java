@@ -1,7 +1,6 @@
 package io.lockstep.aeronpatch;
 
 import io.aeron.Aeron;
-import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.ClusterEvent;
@@ -27,8 +26,6 @@ import org.slf4j.LoggerFactory;
 public final class AbandonedTakeoverGuard
 {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedTakeoverGuard.class);
-    /** No entry ends at or before this position, but a follower takes it for a known commit position. */
-    private static final long EMPTY_COMMIT_POSITION = 1;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
@@ -53,7 +50,8 @@ public final class AbandonedTakeoverGuard
 
     /**
      * How long a new leader may hear nothing. A follower sends clock probes even while it replays, and acknowledges a
-     * copy as it proceeds. It is silent during a step of its join, which this timeout must outlast.
+     * copy as it proceeds. It is silent during a step of its join, which this timeout must outlast. Release 0.7.0 sends
+     * no probes, so its long replay can cost one more election.
      */
     static long takeoverTimeoutNs(final ConsensusModule.Context context)
     {
@@ -106,15 +104,8 @@ public final class AbandonedTakeoverGuard
             return;
         }
 
-        if (ElectionState.LEADER_LOG_REPLICATION == state && AppendPositionDecoder.TEMPLATE_ID == templateId &&
-            append.wrapAndApplyHeader(buffer, offset, header).leadershipTermId() < election.leaderTermId())
-        {
-            releaseFromEarlierTerm(append.followerMemberId());
-        }
-        else
-        {
-            hasHeardPeer = true;
-        }
+        hasHeardPeer |=
+            ElectionState.LEADER_LOG_REPLICATION != state || !isAckOfEarlierTerm(templateId, buffer, offset);
         next.onFragment(buffer, offset, length, frame);
 
         if (isHeartbeat && ElectionState.FOLLOWER_REPLAY == election.state() && termId == election.leaderTermId())
@@ -125,17 +116,15 @@ public final class AbandonedTakeoverGuard
 
     /**
      * A follower of release 0.7.0 lacks this guard, and stays in an earlier term of this leader, whose acknowledgements
-     * no longer count. If it waits to replay, a commit position that it has passed makes it canvass. If it waits after
-     * a copy, only this leader's silence does, so its acknowledgements must not put off the timeout.
+     * no longer count. After a copy, only this leader's silence releases it, so they must not put off the timeout.
+     * <p>
+     * A follower that waits to replay is left to its watchdog. A commit position would release it, but after a partial
+     * replay it would canvass with an earlier term, and then truncate committed entries.
      */
-    private void releaseFromEarlierTerm(final int followerId)
+    private boolean isAckOfEarlierTerm(final int templateId, final DirectBuffer buffer, final int offset)
     {
-        final ClusterMember follower = ClusterMember.findMember(election.members(), followerId);
-        // A released follower canvasses instead of acknowledging, and a larger cluster does not count that.
-        if (null != follower && election.members().length <= TakeoverQuorumFilter.MAX_UNFILTERED_MEMBERS)
-        {
-            election.announceCommit(follower, EMPTY_COMMIT_POSITION);
-        }
+        return AppendPositionDecoder.TEMPLATE_ID == templateId &&
+            append.wrapAndApplyHeader(buffer, offset, header).leadershipTermId() < election.leaderTermId();
     }
 
     private void onCycle()

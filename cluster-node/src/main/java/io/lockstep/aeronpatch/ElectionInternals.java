@@ -39,7 +39,6 @@ final class ElectionInternals
     private final Method announceTerm;
     private final Method requestVote;
     private final Method canvassPosition;
-    private final Method commitPosition;
 
     ElectionInternals(final ConsensusModule consensusModule)
     {
@@ -64,8 +63,6 @@ final class ElectionInternals
             final Class<?>[] parameters = {ExclusivePublication.class, long.class, long.class, long.class, int.class};
             requestVote = method(publisher.getClass(), "requestVote", parameters);
             canvassPosition = method(publisher.getClass(), "canvassPosition", parameters);
-            commitPosition = method(
-                publisher.getClass(), "commitPosition", ExclusivePublication.class, long.class, long.class, int.class);
         }
         catch (final ReflectiveOperationException ex)
         {
@@ -176,12 +173,6 @@ final class ElectionInternals
     {
         call(() ->
             canvassPosition.invoke(publisher, to.publication(), logTerm, logPosition, term, context.clusterMemberId()));
-    }
-
-    void announceCommit(final ClusterMember to, final long position)
-    {
-        call(() ->
-            commitPosition.invoke(publisher, to.publication(), leaderTermId(), position, context.clusterMemberId()));
     }
 
     private long get(final Field field)

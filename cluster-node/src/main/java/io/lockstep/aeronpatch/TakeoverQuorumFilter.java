@@ -26,7 +26,7 @@ import static io.aeron.Aeron.NULL_VALUE;
  */
 final class TakeoverQuorumFilter
 {
-    static final int MAX_UNFILTERED_MEMBERS = 3;
+    private static final int MAX_UNFILTERED_MEMBERS = 3;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AppendPositionDecoder append = new AppendPositionDecoder();

@@ -113,10 +113,31 @@ class StalledTakeoverTest
         assertEquals(termId, leader.termId());
     }
 
+    @Test
+    void shouldReleaseAnOldFollowerThatHasCopiedInTheWinnersEarlierTerm() throws Exception
+    {
+        leaveAnOldFollowerInAnEarlierTerm(ElectionState.FOLLOWER_LOG_REPLICATION);
+
+        assertTakesCommands();
+    }
+
+    /** A follower of 0.7.0 that replays only a part of its log forgets its last term, and then truncates that term. */
+    @Test
+    void shouldSendNoCommitPositionToAnOldFollowerAndResumeAfterItsRestart() throws Exception
+    {
+        leaveAnOldFollowerInAnEarlierTerm(ElectionState.FOLLOWER_REPLAY);
+        Await.until("the winner has stopped waiting", () -> !leader.isElected());
+        assertEquals(ElectionState.FOLLOWER_REPLAY, follower.state());
+
+        leader.loses();
+        cluster.stop(follower.id);
+        cluster.start(follower.id);
+
+        assertTakesCommands();
+    }
+
     /** The follower acts as one of release 0.7.0. The leader gets its acknowledgements only in its next term. */
-    @ParameterizedTest(name = "it waits in {0}")
-    @EnumSource(names = {"FOLLOWER_REPLAY", "FOLLOWER_LOG_REPLICATION"})
-    void shouldReleaseAnOldFollowerThatWaitsInTheWinnersEarlierTerm(final ElectionState state) throws Exception
+    private void leaveAnOldFollowerInAnEarlierTerm(final ElectionState state) throws Exception
     {
         follower.dropGuards();
         if (ElectionState.FOLLOWER_REPLAY == state)
@@ -143,8 +164,6 @@ class StalledTakeoverTest
         cluster.stop(third.id);
         // Release 0.7.0 sends no clock probes.
         leader.hearsOnly(ACK, CANVASS, VoteDecoder.TEMPLATE_ID, CatchupPositionDecoder.TEMPLATE_ID);
-
-        assertTakesCommands();
     }
 
     private void appendAnOrderThatOnlyTheLeaderHas() throws Exception
