@@ -181,15 +181,24 @@ class ElectionSafetyTest
         assertFalse(hasFailed());
     }
 
-    @Test
-    void shouldNotVoteAfterLosingItsAcceptedTermInAnUnfinishedElection() throws Exception
+    @ParameterizedTest(name = "missing: {0}, empty: {1}")
+    @CsvSource({"watermark,", "metadata.copy, watermark", "watermark cluster/node-state.dat,"})
+    void shouldNotVoteAfterLosingItsAcceptedTermInAnUnfinishedElection(final String missing, final String emptied)
+        throws Exception
     {
         commitAnOrderOfAnEarlierTerm();
         final long eventSeq = leader.node.status().eventSeq();
         final long termId = leader.votedTermId();
         cluster.kill(leader.id);
         cluster.stop(voter.id);
-        Files.delete(cluster.dataDir(voter.id).resolve(Watermark.FILE));
+        for (final String file : missing.split(" "))
+        {
+            Files.delete(cluster.dataDir(voter.id).resolve(file));
+        }
+        if (null != emptied)
+        {
+            Files.write(cluster.dataDir(voter.id).resolve(emptied), new byte[0]);
+        }
         cluster.start(voter.id);
         final CompletableFuture<Boolean> hasWon = new CompletableFuture<>();
         candidate.runOnce(

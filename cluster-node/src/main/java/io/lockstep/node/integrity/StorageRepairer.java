@@ -378,19 +378,20 @@ public final class StorageRepairer
     /** An earlier release, a restore and a rebuild leave neither a watermark nor a copy of the metadata. */
     private boolean isWatermarkDamaged()
     {
-        return !watermark.isIntact() && Files.exists(dataDir.resolve(MetadataFiles.COPY));
+        return !watermark.isIntact() &&
+            (Files.exists(dataDir.resolve(Watermark.FILE)) || Files.exists(dataDir.resolve(MetadataFiles.COPY)));
     }
 
     /**
      * Without its accepted term, the node could elect a peer that lacks committed entries. That term is at most the
-     * term of its last vote, so nothing is lost if the node has recorded that one. Call it before the watermark is
-     * rewritten, which hides the damage.
+     * term of its last vote, so nothing is lost if the node has recorded that one. A vote that is lost too
+     * may have been of any term. Call it before the watermark is rewritten, which hides the damage.
      */
     private void markLostAcceptedTerm(final long recordedTermId) throws DamagedFileException
     {
         // Fewer than three nodes commit only what all of them hold, and cannot elect a leader without this vote.
-        if (isWatermarkDamaged() && peers.size() > 1 && hasRun() &&
-            VoteFile.readTermId(dataDir.resolve(StorageContext.CLUSTER_FOLDER)) > recordedTermId)
+        if (isWatermarkDamaged() && peers.size() > 1 &&
+            (!hasRun() || VoteFile.readTermId(dataDir.resolve(StorageContext.CLUSTER_FOLDER)) > recordedTermId))
         {
             final String reason = Watermark.FILE + " is damaged or missing, and the last election was unfinished";
             new CatchUpMarker(dataDir).markLoss(reason);
