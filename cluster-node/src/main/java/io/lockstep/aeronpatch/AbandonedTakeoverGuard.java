@@ -115,11 +115,11 @@ public final class AbandonedTakeoverGuard
     }
 
     /**
-     * A follower of release 0.7.0 lacks this guard, and stays in an earlier term of this leader, whose acknowledgements
+     * A follower of release 0.7.0 lacks this guard, and stays in an earlier term of this leader. Its acknowledgements
      * no longer count. After a copy, only this leader's silence releases it, so they must not put off the timeout.
      * <p>
-     * A follower that waits to replay is left to its watchdog. A commit position would release it, but after a partial
-     * replay it would canvass with an earlier term, and then truncate committed entries.
+     * Do not make up a commit position to release a follower that waits to replay. After a partial replay it would
+     * canvass with an earlier term, and then truncate committed entries. Its own watchdog ends that wait.
      */
     private boolean isAckOfEarlierTerm(final int templateId, final DirectBuffer buffer, final int offset)
     {

@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class OrderView implements OrderInfo
 {
-    /** The replaced order id of an order that replaced none. */
+    /** The value of {@code replacedOrderId} if this order is not a replacement. */
     public static final long NO_ORDER = 0;
 
     private static final long AT_CREATION = -1;

@@ -132,7 +132,8 @@ public final class EventArchiver extends StoppableLoop
         final TermCopier copier = copierOf(range);
         if (null == archived)
         {
-            // After a restore, or with another store, the archive lacks the last file of the noted range.
+            // Trust the saved range only if the event archive has its last file. That file is missing after a restore,
+            // or if the node now uses another store.
             final ArchivedRange noted = ArchivedRange.read(purger.recordingsDir());
             final long lastTerm = noted.to() - EventStream.TERM_LENGTH;
             archived = lastTerm >= range.startPosition() && copier.isCopied(lastTerm) ? noted : ArchivedRange.NONE;

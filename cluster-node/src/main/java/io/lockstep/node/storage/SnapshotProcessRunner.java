@@ -33,9 +33,9 @@ public final class SnapshotProcessRunner implements AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotProcessRunner.class);
     private static final long MARK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /**
-     * A shell command that starts the process at low priority: the node's work comes first, but a busy machine does not
-     * starve the snapshot. If setsid is installed, the process gets its own session, so that it can also yield to other
-     * nodes on the machine.
+     * A shell command that starts the process at low priority. The node's work comes first, but a busy machine does not
+     * starve the snapshot. If setsid is installed, the process gets its own session, and so its own Linux autogroup.
+     * It lowers that group's priority, so that other nodes on the machine come first too.
      */
     private static final String AT_LOW_PRIORITY =
         "exec $(command -v setsid) nice -n " + SnapshotJob.NICENESS + " \"$@\"";

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Delays passing a request's commands and reads to the cluster agent until the request's handler has returned. By then
- * the handler has attached all stages to their futures, so the stages run on the agent's thread and never race with the
- * reply. Hand-offs that those stages make later run at once. The agent's concurrent queue makes the released state
- * visible to the agent's thread.
+ * Buffers a request's commands and queries until its handler has returned, and then hands them to the cluster agent.
+ * By then the handler has attached all callbacks to their futures. So the callbacks run on the agent's thread, and
+ * never race with the reply. After {@link #release}, a callback's hand-offs run at once. The agent's concurrent queue
+ * establishes a happens-before relation, so the agent's thread sees that this executor is released.
  */
 final class DeferringExecutor implements Executor
 {

@@ -56,7 +56,7 @@ public final class ModelWriter
         this.partLength = partLength;
         this.accountCount = this.model.accounts.size();
         this.keyCount = this.model.apiKeys.size();
-        // An earlier writer may have been abandoned.
+        // An earlier writer may have stopped midway, and left its cursor over the open orders in the model.
         this.model.cursor = null;
     }
 

@@ -21,8 +21,9 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * Streams the rows of a JSON text: an array of arrays or of objects, which may be wrapped in objects as in an API's
- * response, or one row on each line. The keys of the first object are the header, as row 0. Single-threaded.
+ * Streams the rows of a JSON text. Each row is an array or an object. The text has one row on each line, or an array
+ * of rows. That array may be nested in objects, as in an API's response. If the rows are objects, the keys of the
+ * first one are returned as the header, in row 0. Single-threaded.
  */
 final class JsonRowReader implements TextRowReader
 {

@@ -105,8 +105,8 @@ final class CancelThenPlaceHandler
         return null == exceeded ? completedFuture(null) :
             preconditions.recordReject(call, order, RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS).thenAccept((verdict) ->
             {
-                // Any other outcome belongs to an earlier copy of the request, which may have placed the order, so
-                // continue.
+                // Fail only if the verdict is this reject. Any other verdict is that of an earlier copy of the
+                // request. That copy may have placed the order, so the request must continue.
                 if (ClusterFacade.isRejected(verdict) && RejectCode.TOO_MANY_ORDERS_IN_10_SECONDS == verdict.reject())
                 {
                     throw exceeded;
