@@ -2,6 +2,7 @@ package io.lockstep.node.integrity;
 
 import io.lockstep.aeronpatch.AcceptedTerm;
 import io.lockstep.aeronpatch.StoredRecording;
+import io.lockstep.restore.DurableFiles;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,6 +13,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -94,6 +96,11 @@ public final class Watermark implements AutoCloseable
         for (int slot = 0; slot < values.length; slot++)
         {
             store(slot, values[slot]);
+        }
+        if (!Files.exists(path))
+        {
+            // A crash must not leave a partial file, which would count as damage.
+            DurableFiles.write(path, buffer.byteArray());
         }
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw"))
         {
