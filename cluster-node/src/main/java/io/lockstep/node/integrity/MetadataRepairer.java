@@ -83,8 +83,11 @@ final class MetadataRepairer
     /**
      * Replaces the record of the node's last vote if that contradicts the watermark. It is safe to claim a later vote,
      * because the node then only skips some terms.
+     *
+     * @param isWatermarkDamaged whether the watermark may have lost its term. The node may then have voted.
      */
-    void repairVote(final Watermark watermark, final long lastTermId) throws IOException
+    void repairVote(final Watermark watermark, final boolean isWatermarkDamaged, final long lastTermId)
+        throws IOException
     {
         final Path clusterDir = dataDir.resolve(StorageContext.CLUSTER_FOLDER);
         final long known = Math.max(watermark.candidateTermId(), lastTermId);
@@ -98,7 +101,7 @@ final class MetadataRepairer
                     termId >= watermark.candidateTermId() && termId <= known + MAX_VOTES_WITHOUT_TERM;
                 fault = isPlausible ? null : VoteFile.FILE + " has term " + termId + ", but the node was near " + known;
             }
-            else if (Aeron.NULL_VALUE == watermark.candidateTermId())
+            else if (Aeron.NULL_VALUE == watermark.candidateTermId() && !isWatermarkDamaged)
             {
                 return;
             }

@@ -152,7 +152,7 @@ public final class StorageRepairer
 
         if (isNode)
         {
-            metadataRepairer.repairVote(watermark, lastTerm.termId());
+            metadataRepairer.repairVote(watermark, isWatermarkDamaged(), lastTerm.termId());
             markLostAcceptedTerm(lastTerm.termId());
             storeWatermark(log, finding.logEnd(), metadataRepairer.hasCopy());
         }
@@ -384,16 +384,16 @@ public final class StorageRepairer
 
     /**
      * Without its accepted term, the node could elect a peer that lacks committed entries. That term is at most the
-     * term of its last vote, so nothing is lost if the node has recorded that one. A vote that is lost too
-     * may have been of any term. Call it before the watermark is rewritten, which hides the damage.
+     * term of its last vote, so nothing is lost if the node has recorded that one. Call it after the repair of
+     * the vote, and before the watermark is rewritten, which hides the damage.
      */
     private void markLostAcceptedTerm(final long recordedTermId) throws DamagedFileException
     {
         // Fewer than three nodes commit only what all of them hold, and cannot elect a leader without this vote.
         if (isWatermarkDamaged() && peers.size() > 1 &&
-            (!hasRun() || VoteFile.readTermId(dataDir.resolve(StorageContext.CLUSTER_FOLDER)) > recordedTermId))
+            VoteFile.readTermId(dataDir.resolve(StorageContext.CLUSTER_FOLDER)) > recordedTermId)
         {
-            final String reason = Watermark.FILE + " is damaged or missing, and the last election was unfinished";
+            final String reason = Watermark.FILE + " is damaged or missing, and the last election may be unfinished";
             new CatchUpMarker(dataDir).markLoss(reason);
             LOG.warn("{}. The node does not vote until it has caught up with a leader", reason);
         }
