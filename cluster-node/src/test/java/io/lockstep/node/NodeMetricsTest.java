@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -65,12 +66,14 @@ class NodeMetricsTest
             assertTrue(first.value("archive_recorder_total_write_bytes") > 0);
             assertTrue(Math.abs(first.value("lockstep_clock_offset_seconds")) < 60);
             assertTrue(first.value("lockstep_event_archive_lag_bytes") > 0);
-            // The first snapshot, the first whole minute and the first repair have not come yet. No trader has sent.
+            // The compared hash appears when the clock's minute changes, which may happen at any point of this test.
+            final Set<String> missing = new HashSet<>(first.missing(NodeMetrics.LIST));
+            assertEquals(missing.remove("lockstep_compared_event_seq"), missing.remove("lockstep_compared_hash"));
+            // The first snapshot and the first repair have not come yet. No trader has sent.
             assertEquals(
-                Set.of("lockstep_snapshot_age_seconds", "lockstep_compared_event_seq", "lockstep_compared_hash",
-                    "lockstep_storage_repair_age_seconds", "lockstep_key_messages_per_second",
-                    "lockstep_key_message_limit", "lockstep_disk_days_left"),
-                first.missing(NodeMetrics.LIST));
+                Set.of("lockstep_snapshot_age_seconds", "lockstep_storage_repair_age_seconds",
+                    "lockstep_key_messages_per_second", "lockstep_key_message_limit", "lockstep_disk_days_left"),
+                missing);
 
             cluster.stop(0);
             cluster.start(0);
