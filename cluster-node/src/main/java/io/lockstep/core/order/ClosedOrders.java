@@ -25,8 +25,8 @@ public final class ClosedOrders
     private static final int CAPACITY = Integer.highestOneBit(2 * WINDOW - 1);
     private static final int MASK = CAPACITY - 1;
     private static final int NONE = 0;
-    /** Orders are indexed in batches of this size, so that their cache misses overlap. A power of two. */
-    private static final int BATCH = Math.min(32, CAPACITY);
+    /** Orders are indexed and prefetched in batches of this size, so that cache misses overlap. A power of two. */
+    private static final int BATCH = Math.min(128, CAPACITY);
 
     private final UBSCore ubs;
     private final BookAllocator memory;
@@ -80,20 +80,36 @@ public final class ClosedOrders
         unlistedIdHashes[unlistedCount] = ClientIdHash.narrow(idHash);
         unlistedBuckets[unlistedCount++] = (int)order.orderId() & MASK;
         count(order.owner());
+        if (0 == (next & (BATCH - 1) / 2))
+        {
+            doBatchWork();
+        }
+    }
+
+    /** The two jobs are half a batch apart, so that no command waits for both. */
+    private void doBatchWork()
+    {
         if (0 == (next & BATCH - 1))
         {
-            prefetch();
+            prefetchEvictions();
+        }
+        else
+        {
+            prefetchIndexes();
             listLatest();
         }
     }
 
-    /**
-     * Prefetches the index entries that {@link #listLatest} changes, the ring entries of the next batch, and the
-     * accounts whose orders it evicts.
-     */
-    private void prefetch()
+    /** Prefetches the ring entries of the next batch, and the accounts whose orders it evicts. */
+    private void prefetchEvictions()
     {
         ring.prefetch(next, evictedAccounts);
+        ubs.prefetchAccounts(evictedAccounts, BATCH);
+    }
+
+    /** Prefetches the index entries that {@link #listLatest} changes. */
+    private void prefetchIndexes()
+    {
         idFilter.prefetch(unlistedIdHashes, unlistedCount, unlistedGroups);
         int read = 0;
         for (int i = 0; i < unlistedCount; i++)
@@ -101,7 +117,6 @@ public final class ClosedOrders
             read += latestById[unlistedBuckets[i]];
         }
         sum += read;
-        ubs.prefetchAccounts(evictedAccounts, BATCH);
     }
 
     /** Adds the current batch of orders to the hash chains and the Bloom filter. */

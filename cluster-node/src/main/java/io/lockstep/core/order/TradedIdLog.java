@@ -5,6 +5,8 @@ import io.lockstep.core.memory.OffHeapRecord;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.Invariants;
 
+import java.util.Arrays;
+
 /**
  * Remembers the client order ids of evicted orders that have traded, so that a retry with a new request time cannot
  * trade again. An id leaves by its age alone, so no account can shorten the time for another. At the capacity the core
@@ -50,7 +52,8 @@ public final class TradedIdLog
     private static final int BUCKETS = ceilingPowerOfTwo(ExchangeLimits.MAX_TRADED_IDS / 2);
     private static final int SMALL_BUCKETS = Math.max(1, BUCKETS / 16);
     /** Keys are listed in the queue and the index in batches of this size, so that their cache misses overlap. */
-    private static final int BATCH = 32;
+    private static final int BATCH = 128;
+    private static final int UNLISTED_FILTER_WORDS = 32;
 
     private final OffHeapMemory pages = new OffHeapMemory(PAGE_LENGTH);
     private final Entry entry = new Entry(pages);
@@ -62,11 +65,11 @@ public final class TradedIdLog
     private final int[] countsBySecond = new int[SECOND_MASK + 1];
     private final long[] unlistedKeys = new long[BATCH];
     private final int[] unlistedHashes = new int[BATCH];
+    /** A Bloom filter of the batch. With it a lookup seldom reads the batch, and never has to list it early. */
+    private final long[] unlistedFilter = new long[UNLISTED_FILTER_WORDS];
     private int pageCount;
     private int freePageCount;
     private int unlistedCount;
-    /** A Bloom filter of the batch. With it a lookup seldom reads the batch, and never has to list it early. */
-    private long unlistedFilter;
     /** Positions wrap around, so only their differences are compared. */
     private int head;
     private int tail;
@@ -223,7 +226,7 @@ public final class TradedIdLog
     private void append(final long evictedSecond, final long key)
     {
         countsBySecond[(int)evictedSecond & SECOND_MASK]++;
-        unlistedFilter |= unlistedBit(key);
+        unlistedFilter[unlistedWord(key)] |= unlistedBit(key);
         unlistedKeys[unlistedCount] = key;
         unlistedHashes[unlistedCount] = (int)(key >>> Integer.SIZE);
         if (BATCH == ++unlistedCount)
@@ -252,7 +255,7 @@ public final class TradedIdLog
             list(index, unlistedKeys[i]);
         }
         unlistedCount = 0;
-        unlistedFilter = 0;
+        Arrays.fill(unlistedFilter, 0);
     }
 
     private void list(final Index index, final long key)
@@ -276,7 +279,8 @@ public final class TradedIdLog
     /** @param mayReuseId whether the command may use the id of an order that its owner has cancelled. */
     boolean contains(final long idHash, final boolean mayReuseId)
     {
-        return (0 != (unlistedFilter & unlistedBit(idHash)) && batchContains(idHash, mayReuseId)) ||
+        final boolean mayBeUnlisted = 0 != (unlistedFilter[unlistedWord(idHash)] & unlistedBit(idHash));
+        return (mayBeUnlisted && batchContains(idHash, mayReuseId)) ||
             indexContains(smallIndex, idHash, mayReuseId) || indexContains(largeIndex, idHash, mayReuseId);
     }
 
@@ -372,6 +376,11 @@ public final class TradedIdLog
     private static int filterBits(final long key)
     {
         return 1 << (int)(key >>> 1) | 1 << (int)(key >>> 6) | 1 << (int)(key >>> 11) | 1 << (int)(key >>> 16);
+    }
+
+    private static int unlistedWord(final long key)
+    {
+        return (int)(key >>> 27) & UNLISTED_FILTER_WORDS - 1;
     }
 
     private static long unlistedBit(final long key)

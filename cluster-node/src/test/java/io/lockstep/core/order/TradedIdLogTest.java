@@ -71,7 +71,7 @@ class TradedIdLogTest
     void shouldFindEachKeyAtOnceAfterAPreTouch()
     {
         log.preTouch();
-        for (int i = 1; i <= 100; i++)
+        for (int i = 1; i <= 300; i++)
         {
             final long idHash = Hashing64.finish(i);
             assertFalse(log.contains(idHash, false));
