@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The JVM options that divide the core into C2's compilation units.
+ * The JVM options that divide the core and its event encoder into C2's compilation units.
  * <p>
  * Left alone, C2 inlines each of these methods unless it happens to have compiled that method first. The caller then
  * exceeds the inlining limit, and everything after that point becomes a call, even a getter.
@@ -17,9 +17,13 @@ public final class NodeJitOptions
         "io.lockstep.core.MatchingEngine::rest",
         "io.lockstep.core.MatchingEngine::end",
         "io.lockstep.core.MatchingEngine::remember",
-        "io.lockstep.core.order.ClosedOrders::prefetch",
+        "io.lockstep.core.order.ClosedOrders::doBatchWork",
         "io.lockstep.core.order.ClosedOrders::listLatest",
-        "io.lockstep.core.order.TradedIdLog::listLatest");
+        "io.lockstep.core.order.TradedIdLog::listLatest",
+        "io.lockstep.service.events.EventEncoder::onOrderAccepted",
+        "io.lockstep.service.events.EventEncoder::onTrade",
+        "io.lockstep.service.events.EventPublisher::finish",
+        "io.lockstep.service.events.EventBatch::offer");
 
     /** A benchmark reads this field of another checkout by its name. */
     public static final List<String> OPTIONS =
