@@ -96,6 +96,7 @@ public final class ExchangeLimits
         Invariants.require(
             MIN_CLOSED_ORDERS_PER_ACCOUNT > 0 && MIN_CLOSED_ORDERS_PER_ACCOUNT <= MAX_CLOSED_ORDERS,
             "closed order bounds");
+        Invariants.require(MAX_CLOSED_ORDERS >= 2, "a batch of closed orders has two halves");
         Invariants.require(MAX_BALANCES >= MAX_ACCOUNTS, "an account must be able to hold a balance");
         Invariants.require(MAX_REQUEST_AGE_NS + MAX_REQUEST_TIME_AHEAD_NS <= TRANSFER_MEMORY_NS,
             "a transfer id is retained until its resends are stale");
