@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
 import static io.lockstep.aeronpatch.RecordedFrames.HEADER_LENGTH;
@@ -28,13 +29,20 @@ public final class FrameScanner
 {
     private static final Checksum CRC_32C = Checksums.crc32c();
     private static final int WINDOW_LENGTH = 256 * 1024;
+    /** Direct I/O has no readahead, so one read covers a step of the scrub. */
+    private static final int DIRECT_WINDOW_LENGTH = (1024 + 128) * 1024;
+    private static final int DIRECT_BLOCK_LENGTH = 4096;
+    private static final OpenOption DIRECT = directOption();
     private static final int SECTOR_LENGTH = 512;
     private static final int ALIGNMENT = FrameDescriptor.FRAME_ALIGNMENT;
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(WINDOW_LENGTH).asReadOnlyBuffer();
     private static final ThreadLocal<UnsafeBuffer> WINDOWS = ThreadLocal.withInitial(
         () -> new UnsafeBuffer(BufferUtil.allocateDirectAligned(WINDOW_LENGTH, BitUtil.CACHE_LINE_LENGTH)));
+    private static final ThreadLocal<UnsafeBuffer> DIRECT_WINDOWS = ThreadLocal.withInitial(
+        () -> new UnsafeBuffer(BufferUtil.allocateDirectAligned(DIRECT_WINDOW_LENGTH, DIRECT_BLOCK_LENGTH)));
 
-    private final UnsafeBuffer window = WINDOWS.get();
+    private final boolean isDirect;
+    private final UnsafeBuffer window;
     private final StoredRecording recording;
     private final SegmentFiles files;
     private long windowStart;
@@ -54,8 +62,50 @@ public final class FrameScanner
     /** Use it on the thread that creates it. */
     public FrameScanner(final StoredRecording recording)
     {
+        this(recording, false);
+    }
+
+    private FrameScanner(final StoredRecording recording, final boolean isDirect)
+    {
         this.recording = recording;
+        this.isDirect = isDirect;
         files = recording.files();
+        window = (isDirect ? DIRECT_WINDOWS : WINDOWS).get();
+    }
+
+    /** Uses reflection, because the compiler's warning about this class of the JDK cannot be suppressed. */
+    private static OpenOption directOption()
+    {
+        try
+        {
+            return (OpenOption)Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    /** Whether {@link #scanDirect} works on the file system of this file. */
+    public static boolean supportsDirectIo(final Path file)
+    {
+        try (FileChannel channel = FileChannel.open(file, DIRECT))
+        {
+            return channel.read(DIRECT_WINDOWS.get().byteBuffer().clear().limit(DIRECT_BLOCK_LENGTH), 0) > 0;
+        }
+        catch (final IOException | UnsupportedOperationException ex)
+        {
+            return false;
+        }
+    }
+
+    /**
+     * As {@link #scan}, but verifies the disk's copy and bypasses the page cache. A direct read blocks the writers of
+     * its file, and one unreadable sector fails all of it.
+     */
+    public static long scanDirect(final StoredRecording recording, final long from, final long to)
+    {
+        return new FrameScanner(recording, true).scan(from, to, FrameHandler.NONE);
     }
 
     /**
@@ -238,19 +288,33 @@ public final class FrameScanner
     {
         if (position < windowStart || position + length > windowEnd)
         {
-            final long wanted = Math.max(readLimit - position, Math.max(length, recording.mtuLength()));
-            windowStart = position;
-            windowEnd = Math.min(position + Math.min(WINDOW_LENGTH, wanted), files.endOfFile(position));
-            final long base = files.beginOfFile(position);
-            read(files.file(base), position - base, window.byteBuffer().clear().limit((int)(windowEnd - position)));
+            if (isDirect)
+            {
+                // The last frame may end beyond the limit.
+                final long end = Math.max(readLimit, position) + recording.mtuLength();
+                final long start = position & -DIRECT_BLOCK_LENGTH;
+                fill(start, BitUtil.align(end, DIRECT_BLOCK_LENGTH) - start, DIRECT);
+            }
+            else
+            {
+                fill(position, Math.max(readLimit - position, Math.max(length, recording.mtuLength())));
+            }
         }
         return (int)(position - windowStart);
     }
 
-    /** Fills a buffer from its start with the bytes of a file, and with zeros where those cannot be read. */
-    public static void read(final Path file, final long offset, final ByteBuffer into)
+    private void fill(final long start, final long wantedLength, final OpenOption... options)
     {
-        try (FileChannel channel = FileChannel.open(file))
+        windowStart = start;
+        windowEnd = Math.min(start + Math.min(window.capacity(), wantedLength), files.endOfFile(start));
+        final long base = files.beginOfFile(start);
+        read(files.file(base), start - base, window.byteBuffer().clear().limit((int)(windowEnd - start)), options);
+    }
+
+    /** Fills a buffer from its start with the bytes of a file, and with zeros where those cannot be read. */
+    public static void read(final Path file, final long offset, final ByteBuffer into, final OpenOption... options)
+    {
+        try (FileChannel channel = FileChannel.open(file, options))
         {
             for (int count = 0; count >= 0 && into.hasRemaining();)
             {

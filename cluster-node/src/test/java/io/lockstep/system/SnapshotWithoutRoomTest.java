@@ -4,10 +4,12 @@ import io.lockstep.node.SnapshotMode;
 import io.lockstep.sbe.client.StateHashReportDecoder;
 import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.LoopDisk;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
 import io.lockstep.testing.TestTrading;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,10 +25,10 @@ import java.nio.file.Path;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
+import static io.lockstep.testing.LoopDisk.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Three nodes share a disk that fills up. Their snapshots fail and trading continues. Mounting the disk needs root. */
 @Tag("system")
@@ -39,31 +41,20 @@ class SnapshotWithoutRoomTest
 
     @TempDir
     private Path dir;
+    private LoopDisk loopDisk;
     private Path disk;
 
     @BeforeEach
     void mount() throws Exception
     {
-        assumeTrue("root".equals(System.getProperty("user.name")), "only root can mount a disk");
-        final Path image = dir.resolve("disk.ext4");
-        disk = Files.createDirectory(dir.resolve("disk"));
-        run("truncate", "-s", "2G", image.toString());
-        run("mkfs.ext4", "-q", "-m", "0", image.toString());
-        run("mount", "-o", "loop", image.toString(), disk.toString());
+        loopDisk = LoopDisk.mount(dir);
+        disk = loopDisk.root();
     }
 
     @AfterEach
-    void unmount() throws Exception
+    void unmount()
     {
-        if (null != disk)
-        {
-            run("umount", disk.toString());
-        }
-    }
-
-    private static void run(final String... command) throws IOException, InterruptedException
-    {
-        assertEquals(0, new ProcessBuilder(command).inheritIO().start().waitFor(), String.join(" ", command));
+        CloseHelper.close(loopDisk);
     }
 
     private static void await(final String what, final TestCluster cluster, final ToLongFunction<Integer> count)
@@ -79,7 +70,7 @@ class SnapshotWithoutRoomTest
         }
     }
 
-    private void fill() throws IOException, InterruptedException
+    private void fill() throws IOException
     {
         final long length = disk.toFile().getUsableSpace() - ((long)MEGABYTES_LEFT << 20);
         run("fallocate", "-l", Long.toString(length), disk.resolve("filler").toString());

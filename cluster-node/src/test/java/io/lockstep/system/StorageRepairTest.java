@@ -36,6 +36,7 @@ import io.lockstep.sbe.common.RejectCode;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.service.ExchangeClusteredService;
 import io.lockstep.testing.Await;
+import io.lockstep.testing.LoopDisk;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
 import io.lockstep.testing.TestPrincipals;
@@ -45,6 +46,7 @@ import io.lockstep.util.UncheckedIo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 import java.io.IOException;
@@ -126,6 +128,33 @@ class StorageRepairTest
             cluster.awaitReady();
             assertEquals(0, cluster.node(leader).integrity().repairCount(), "the start finds nothing more");
             assertSameState(cluster);
+        }
+    }
+
+    @Test
+    void shouldRepairDamageThatThePageCacheHides(@TempDir final Path dir) throws IOException
+    {
+        try (LoopDisk disk = LoopDisk.mount(dir); TestCluster cluster = TestCluster.prepare(1))
+        {
+            Files.createSymbolicLink(cluster.dataDir(0), Files.createDirectory(disk.root().resolve("node")));
+            cluster.snapshotMode(SnapshotMode.PAUSE);
+            cluster.start(0);
+            cluster.awaitReady();
+            setUp(cluster);
+            snapshot(cluster, 0);
+            final Path segment =
+                find(cluster.dataDir(0), ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT, "").segment().file();
+            final int intact = Files.readAllBytes(segment)[PAYLOAD] & 0xFF;
+            try (RandomAccessFile device = disk.openBeneath(segment, PAYLOAD))
+            {
+                final long offset = device.getFilePointer();
+                device.write(intact ^ 1);
+
+                scrub(cluster, 0);
+                Await.until("the repair", () -> cluster.node(0).integrity().repairCount() > 0);
+                device.seek(offset);
+                assertEquals(intact, device.read());
+            }
         }
     }
 

@@ -24,6 +24,8 @@ import java.util.concurrent.TimeUnit;
  * <p>
  * The events take days to read, and the log and the snapshots live for hours. So each kind has a cursor of its own.
  * That of the events survives a restart.
+ * <p>
+ * It uses the {@link DiskVerifier} where it can, because direct I/O also evicts no page and takes less processor time.
  */
 public final class Scrubber extends StoppableLoop
 {
@@ -46,9 +48,11 @@ public final class Scrubber extends StoppableLoop
     private final Path dataDir;
     private final SegmentRepairer repairer;
     private final IntegrityStatus status;
+    private final DiskVerifier disk;
     private final long stepNs;
     private long retryNs = System.nanoTime();
     private long stepCount;
+    private boolean hasDirectIo = true;
 
     /** The segments that remain of one pass. */
     private static final class Cursor
@@ -77,6 +81,7 @@ public final class Scrubber extends StoppableLoop
         this.dataDir = dataDir;
         this.repairer = repairer;
         this.status = status;
+        disk = new DiskVerifier(status);
         stepNs = 0 == megabytesPerSecond ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(1) / megabytesPerSecond;
         final String stored = new String(MetadataFiles.read(dataDir.resolve(CURSOR_FILE)), StandardCharsets.US_ASCII);
         events.position = stored.matches("\\d{1,18}") ? Long.parseLong(stored) : 0;
@@ -149,7 +154,10 @@ public final class Scrubber extends StoppableLoop
         }
         else if (null != suspect)
         {
-            repairer.repair(suspect);
+            if (!disk.retry(suspect))
+            {
+                repairer.repair(suspect);
+            }
             // A reader that fails again and again must not keep the disk busy.
             pause(IDLE_NS / 10);
         }
@@ -183,6 +191,7 @@ public final class Scrubber extends StoppableLoop
     {
         if (cursor.recordings.isEmpty())
         {
+            probeDirectIo();
             repairer.recordings().stream().filter((it) -> cursor.isOfEvents == it.isEvents())
                 .forEach(cursor.recordings::add);
             // Resume at the start of the segment. The stored position may be damaged, but a segment always starts with
@@ -209,6 +218,16 @@ public final class Scrubber extends StoppableLoop
         }
     }
 
+    private void probeDirectIo()
+    {
+        final boolean hadDirectIo = hasDirectIo;
+        hasDirectIo = FrameScanner.supportsDirectIo(MetadataFiles.catalogFile(dataDir));
+        if (hadDirectIo && !hasDirectIo)
+        {
+            LOG.info("the scrub reads through the page cache, because direct I/O fails in {}", dataDir);
+        }
+    }
+
     private static long start(final Cursor cursor)
     {
         return cursor.recordings.element().startPosition();
@@ -226,7 +245,10 @@ public final class Scrubber extends StoppableLoop
             return false;
         }
 
-        cursor.position = new FrameScanner(recording).scan(from, to, FrameScanner.FrameHandler.NONE);
+        // A direct read of the segment that is being recorded would stall the recorder.
+        final boolean isComplete = endOfFile <= end || !(recording.isLog() || recording.isEvents());
+        cursor.position = hasDirectIo && isComplete ? disk.verify(recording, from, to) :
+            new FrameScanner(recording).scan(from, to, FrameScanner.FrameHandler.NONE);
         status.onScrubbed(cursor.position - from);
         if (cursor.position < to)
         {
