@@ -37,7 +37,7 @@ public record LoopDisk(Path image, Path root) implements AutoCloseable
         return output;
     }
 
-    /** Opens the image at a byte of a file's first block. A write there bypasses the file's cached pages. */
+    /** Opens the image at a byte of a file's first extent. A write there bypasses the file's cached pages. */
     public RandomAccessFile openBeneath(final Path file, final int offset) throws IOException
     {
         final String extents = run("filefrag", "-s", "-e", file.toString());

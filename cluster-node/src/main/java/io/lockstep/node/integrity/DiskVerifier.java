@@ -1,23 +1,21 @@
 package io.lockstep.node.integrity;
 
 import io.lockstep.aeronpatch.FrameScanner;
-import io.lockstep.aeronpatch.RecordedFrames;
 import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.aeronpatch.StoredRecording;
-import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
 
 /**
  * Verifies the disk's copy of frames with direct I/O, and repairs it from the page cache. Every other check reads
@@ -26,9 +24,10 @@ import java.util.Map;
 final class DiskVerifier
 {
     private static final Logger LOG = LoggerFactory.getLogger(DiskVerifier.class);
+    /** Not a segment's name, because the {@link SegmentRepairer} would find that segment intact. */
+    private static final String STATUS_KEY = "page cache";
 
-    /** The ranges that a rewrite has not repaired, by segment name. */
-    private final Map<String, Damage> unrepaired = new HashMap<>();
+    private final SequencedSet<Damage> unrepaired = new LinkedHashSet<>();
     private final IntegrityStatus status;
 
     DiskVerifier(final IntegrityStatus status)
@@ -45,7 +44,7 @@ final class DiskVerifier
             return diskEnd;
         }
 
-        final long cachedEnd = new FrameScanner(recording).scan(from, to, FrameScanner.FrameHandler.NONE);
+        final long cachedEnd = scanCache(recording, from, to);
         if (cachedEnd >= to)
         {
             repair(new Damage(recording, diskEnd, cachedEnd, false));
@@ -53,24 +52,40 @@ final class DiskVerifier
         return cachedEnd;
     }
 
-    /** Retries a failed rewrite. Returns whether the segment still has damage that only this class can see. */
-    boolean retry(final String segmentName)
+    /**
+     * Retries the failed rewrites, until one fails again.
+     *
+     * @param suspects gets the name of a segment whose intact pages have been evicted, so that it needs another source.
+     */
+    void retry(final Consumer<String> suspects)
     {
-        final Damage damage = unrepaired.remove(segmentName);
-        if (null != damage)
+        while (!unrepaired.isEmpty())
         {
-            verify(damage.recording(), damage.from(), damage.to());
+            final Damage damage = unrepaired.removeFirst();
+            if (scanCache(damage.recording(), damage.from(), damage.to()) < damage.to())
+            {
+                suspects.accept(damage.segmentName());
+            }
+            else if (!repair(damage))
+            {
+                return;
+            }
         }
-        return unrepaired.containsKey(segmentName);
+        status.onIntact(STATUS_KEY);
     }
 
-    private void repair(final Damage damage)
+    private static long scanCache(final StoredRecording recording, final long from, final long to)
+    {
+        return new FrameScanner(recording).scan(from, to, FrameScanner.FrameHandler.NONE);
+    }
+
+    private boolean repair(final Damage damage)
     {
         try
         {
             rewrite(damage);
         }
-        catch (final IOException | UncheckedIOException ex)
+        catch (final IOException ex)
         {
             LOG.warn("cannot rewrite {}: {}", damage.describe(), ex.toString());
         }
@@ -78,15 +93,14 @@ final class DiskVerifier
         if (FrameScanner.scanDirect(damage.recording(), damage.from(), damage.to()) >= damage.to())
         {
             status.onRepair(damage.describe() + ", from the page cache");
+            return true;
         }
-        else
-        {
-            unrepaired.put(damage.segmentName(), damage);
-            status.onDamage(damage.segmentName(), damage.describe() + ", which only the page cache has intact");
-        }
+        unrepaired.add(damage);
+        status.onDamage(STATUS_KEY, damage.describe() + ", which only the page cache has intact");
+        return false;
     }
 
-    /** Writes each frame as it is verified, because a page may be evicted at any time. Recreates no purged file. */
+    /** Writes back what a read returns. That is harmless if the pages were evicted. Recreates no purged file. */
     private static void rewrite(final Damage damage) throws IOException
     {
         final SegmentFiles files = damage.recording().files();
@@ -94,15 +108,11 @@ final class DiskVerifier
         final Path path = files.file(base);
         // The retention of events goes by this time.
         final FileTime modified = Files.getLastModifiedTime(path);
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE))
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE))
         {
-            new FrameScanner(damage.recording()).scan(damage.from(), damage.to(), (position, buffer, frame) ->
-            {
-                final byte[] bytes = new byte[RecordedFrames.isPadding(buffer, frame) ?
-                    RecordedFrames.HEADER_LENGTH : RecordedFrames.alignedLength(buffer, frame)];
-                buffer.getBytes(frame, bytes);
-                UncheckedIo.run(() -> file.write(ByteBuffer.wrap(bytes), position - base));
-            });
+            final ByteBuffer bytes = ByteBuffer.allocate((int)(damage.to() - damage.from()));
+            file.read(bytes, damage.from() - base);
+            file.write(bytes.flip(), damage.from() - base);
             file.force(false);
         }
         finally

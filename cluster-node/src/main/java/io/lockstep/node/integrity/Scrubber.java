@@ -138,6 +138,7 @@ public final class Scrubber extends StoppableLoop
         if (System.nanoTime() - retryNs >= 0)
         {
             retryNs = System.nanoTime() + RETRY_NS;
+            disk.retry(this::suspect);
             status.damagedFiles().forEach(this::suspect);
         }
 
@@ -154,10 +155,7 @@ public final class Scrubber extends StoppableLoop
         }
         else if (null != suspect)
         {
-            if (!disk.retry(suspect))
-            {
-                repairer.repair(suspect);
-            }
+            repairer.repair(suspect);
             // A reader that fails again and again must not keep the disk busy.
             pause(IDLE_NS / 10);
         }

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -26,7 +27,6 @@ import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class DiskVerifierTest
@@ -119,24 +119,41 @@ class DiskVerifierTest
             segment = Files.write(recording.files().file(0), frames.array());
             final FileTime modified = FileTime.fromMillis(1_000_000);
             Files.setLastModifiedTime(segment, modified);
-            try (RandomAccessFile device = disk.openBeneath(segment, 0))
-            {
-                device.write(new byte[4096]);
-            }
-            final String name = recording.segmentName(0);
+            final int padding = positions.lower(TERM_LENGTH);
+            flipOnDisk(disk, RecordedFrames.HEADER_LENGTH);
+            flipOnDisk(disk, padding + LEAST_PADDING_LENGTH / 2);
+            final List<String> suspects = new ArrayList<>();
 
             LoopDisk.run("chattr", "+i", segment.toString());
-            assertEquals(SEGMENT_LENGTH, verifier.verify(recording, 0, SEGMENT_LENGTH));
-            assertTrue(verifier.retry(name));
-            assertEquals(List.of(name), List.copyOf(status.damagedFiles()));
+            assertEquals(padding, verifier.verify(recording, 0, padding));
+            assertEquals(TERM_LENGTH, verifier.verify(recording, padding, TERM_LENGTH));
+            verifier.retry(suspects::add);
+            assertEquals(1, status.damageCount());
             assertEquals(0, status.repairCount());
 
             LoopDisk.run("chattr", "-i", segment.toString());
-            assertFalse(verifier.retry(name));
-            assertEquals(1, status.repairCount());
+            verifier.retry(suspects::add);
+            assertEquals(0, status.damageCount());
+            assertEquals(2, status.repairCount());
+            assertEquals(List.of(), suspects);
             assertEquals(SEGMENT_LENGTH, FrameScanner.scanDirect(recording, 0, SEGMENT_LENGTH));
             assertArrayEquals(frames.array(), Files.readAllBytes(segment));
             assertEquals(modified, Files.getLastModifiedTime(segment));
+
+            flipOnDisk(disk, RecordedFrames.HEADER_LENGTH);
+            LoopDisk.run("chattr", "+i", segment.toString());
+            verifier.verify(recording, 0, 1);
+            LoopDisk.run("dd", "if=" + segment, "iflag=nocache", "count=0");
+            verifier.retry(suspects::add);
+            assertEquals(List.of(recording.segmentName(0)), suspects, "after the intact page was evicted");
+        }
+    }
+
+    private void flipOnDisk(final LoopDisk disk, final int position) throws IOException
+    {
+        try (RandomAccessFile device = disk.openBeneath(segment, position))
+        {
+            device.write(frames.get(position) ^ 1);
         }
     }
 }
