@@ -72,7 +72,7 @@ groups:
       severity: warning
     annotations:
       summary: '{{ $labels.instance }} has repaired a damaged or lost file within the last hour.'
-      description: Nothing is lost, but its disk may be failing. The damaged bytes are in the folder set-aside. Search its log for "repaired", and read the kernel's log and the disk's SMART data. If it recurs, replace the disk.
+      description: Nothing is lost, but its disk may be failing. The damaged bytes are in the folder set-aside, unless the page cache repaired them. Search its log for "repaired", and read the kernel's log and the disk's SMART data. If it recurs, replace the disk.
       runbook: docs/reference/alerts.md#lockstepnoderepaired
   - alert: LockstepStorageDamaged
     expr: lockstep_storage_damaged_ranges > 0
@@ -81,7 +81,7 @@ groups:
       severity: critical
     annotations:
       summary: '{{ $labels.instance }} has damaged data that no peer has repaired.'
-      description: It serves none of that data. If a recovery needs the data, the node does not vote. Start the nodes that are down, and check that they reach each other's status ports. If the alert stays, search the node's log for "damaged", and follow docs/operating/damage.md.
+      description: It serves no damaged frame. If a recovery needs the data, the node does not vote. Start the nodes that are down, and check that they reach each other's status ports. If the alert stays, search the node's log for "damaged", and follow docs/operating/damage.md.
       runbook: docs/reference/alerts.md#lockstepstoragedamaged
   - alert: LockstepSlowDisk
     expr: rate(archive_recorder_total_write_time[5m]) / 1e9 > 0.8

@@ -76,7 +76,9 @@ alerts:
   for: 0m
   expr: lockstep_storage_repair_age_seconds < 86400 / 24
   summary: "{{ $labels.instance }} has repaired a damaged or lost file within the last hour."
-  meaning: Nothing is lost, but its disk may be failing. The damaged bytes are in the folder set-aside.
+  meaning: >-
+    Nothing is lost, but its disk may be failing.
+    The damaged bytes are in the folder set-aside, unless the page cache repaired them.
   action: >-
     Search its log for "repaired", and read the kernel's log and the disk's SMART data. If it recurs, replace the disk.
 
@@ -85,7 +87,7 @@ alerts:
   for: 2m
   expr: lockstep_storage_damaged_ranges > 0
   summary: "{{ $labels.instance }} has damaged data that no peer has repaired."
-  meaning: It serves none of that data. If a recovery needs the data, the node does not vote.
+  meaning: It serves no damaged frame. If a recovery needs the data, the node does not vote.
   action: >-
     Start the nodes that are down, and check that they reach each other's status ports. If the alert stays, search
     the node's log for "damaged", and follow docs/operating/damage.md.

@@ -55,6 +55,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -439,6 +440,28 @@ class StorageRepairTest
             assertEquals(Finding.State.INTACT, new StorageRepairer(later, List.of(), ofBackup).repair().state());
             assertEquals(0, ofBackup.damageCount());
             assertNotNull(find(later, EventStream.STREAM_ID, "afterwards"));
+        }
+    }
+
+    @Test
+    void shouldReportASegmentThatCannotBeOpenedAndFinishThePass() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            deposit(setUp(cluster), "precious");
+            snapshot(cluster, 0);
+            final IntegrityStatus status = cluster.node(0).integrity();
+            final Path segment = find(cluster.dataDir(0), EventStream.STREAM_ID, "precious").segment().file();
+            final Path moved = Files.move(segment, cluster.dataDir(0).resolveSibling("moved"));
+            // Unlike a file without permissions, a link to itself stops root too.
+            Files.createSymbolicLink(segment, segment);
+
+            scrub(cluster, 0);
+            assertEquals(1, status.damageCount());
+
+            Files.move(moved, segment, StandardCopyOption.ATOMIC_MOVE);
+            Await.until("the segment counts as intact", () -> 0 == status.damageCount());
+            assertEquals(0, status.repairCount());
         }
     }
 

@@ -3,6 +3,8 @@ package io.lockstep.node.integrity;
 import io.lockstep.aeronpatch.StoredRecording;
 import io.lockstep.node.storage.StorageContext;
 
+import java.nio.file.Path;
+
 /**
  * A range of a recording that has no intact frame, and that no source has replaced.
  *
@@ -13,6 +15,11 @@ record Damage(StoredRecording recording, long from, long to, boolean isEverywher
     String segmentName()
     {
         return recording.segmentName(from);
+    }
+
+    Path file()
+    {
+        return recording.files().file(recording.files().beginOfFile(from));
     }
 
     String describe()

@@ -1,8 +1,8 @@
 package io.lockstep.node.integrity;
 
 import io.lockstep.aeronpatch.FrameScanner;
-import io.lockstep.aeronpatch.SegmentFiles;
 import io.lockstep.aeronpatch.StoredRecording;
+import io.lockstep.util.UncheckedIo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
 
@@ -35,6 +36,19 @@ final class DiskVerifier
         this.status = status;
     }
 
+    /** Runs an action that repairs from another source if the page cache is damaged too, and verifies its result. */
+    long verify(final StoredRecording recording, final long from, final long to, final UncheckedIo.Action repair)
+        throws IOException
+    {
+        final long end = verify(recording, from, to);
+        if (end >= to)
+        {
+            return end;
+        }
+        repair.run();
+        return verify(recording, end, to);
+    }
+
     /** Returns what {@link FrameScanner#scan} does. Damage that is also in the page cache is left to the caller. */
     long verify(final StoredRecording recording, final long from, final long to)
     {
@@ -45,7 +59,7 @@ final class DiskVerifier
         }
 
         final long cachedEnd = scanCache(recording, from, to);
-        if (cachedEnd >= to)
+        if (cachedEnd > diskEnd)
         {
             repair(new Damage(recording, diskEnd, cachedEnd, false));
         }
@@ -53,15 +67,15 @@ final class DiskVerifier
     }
 
     /**
-     * Retries the failed rewrites, until one fails again.
+     * Retries the failed rewrites, until one fails again. It keeps a range until the disk has it, or it is purged.
      *
      * @param suspects gets the name of a segment whose intact pages have been evicted, so that it needs another source.
      */
     void retry(final Consumer<String> suspects)
     {
-        while (!unrepaired.isEmpty())
+        unrepaired.removeIf((damage) -> Files.notExists(damage.file()));
+        for (final Damage damage : List.copyOf(unrepaired))
         {
-            final Damage damage = unrepaired.removeFirst();
             if (scanCache(damage.recording(), damage.from(), damage.to()) < damage.to())
             {
                 suspects.accept(damage.segmentName());
@@ -71,7 +85,10 @@ final class DiskVerifier
                 return;
             }
         }
-        status.onIntact(STATUS_KEY);
+        if (unrepaired.isEmpty())
+        {
+            status.onIntact(STATUS_KEY);
+        }
     }
 
     private static long scanCache(final StoredRecording recording, final long from, final long to)
@@ -92,10 +109,11 @@ final class DiskVerifier
 
         if (FrameScanner.scanDirect(damage.recording(), damage.from(), damage.to()) >= damage.to())
         {
+            unrepaired.remove(damage);
             status.onRepair(damage.describe() + ", from the page cache");
             return true;
         }
-        unrepaired.add(damage);
+        unrepaired.addLast(damage);
         status.onDamage(STATUS_KEY, damage.describe() + ", which only the page cache has intact");
         return false;
     }
@@ -103,9 +121,8 @@ final class DiskVerifier
     /** Writes back what a read returns. That is harmless if the pages were evicted. Recreates no purged file. */
     private static void rewrite(final Damage damage) throws IOException
     {
-        final SegmentFiles files = damage.recording().files();
-        final long base = files.beginOfFile(damage.from());
-        final Path path = files.file(base);
+        final long base = damage.recording().files().beginOfFile(damage.from());
+        final Path path = damage.file();
         // The retention of events goes by this time.
         final FileTime modified = Files.getLastModifiedTime(path);
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE))

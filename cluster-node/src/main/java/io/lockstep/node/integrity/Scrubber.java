@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +139,7 @@ public final class Scrubber extends StoppableLoop
         if (System.nanoTime() - retryNs >= 0)
         {
             retryNs = System.nanoTime() + RETRY_NS;
-            disk.retry(this::suspect);
+            attempt(() -> disk.retry(this::suspect));
             status.damagedFiles().forEach(this::suspect);
         }
 
@@ -245,20 +246,42 @@ public final class Scrubber extends StoppableLoop
 
         // A direct read of the segment that is being recorded would stall the recorder.
         final boolean isComplete = endOfFile <= end || !(recording.isLog() || recording.isEvents());
-        cursor.position = hasDirectIo && isComplete ? disk.verify(recording, from, to) :
-            new FrameScanner(recording).scan(from, to, FrameScanner.FrameHandler.NONE);
-        status.onScrubbed(cursor.position - from);
-        if (cursor.position < to)
-        {
-            repairer.repair(recording.segmentName(from));
-            cursor.position = endOfFile;
-        }
+        final long intactEnd = verify(recording, from, to, hasDirectIo && isComplete);
+        status.onScrubbed(intactEnd - from);
+        cursor.position = intactEnd < to ? endOfFile : intactEnd;
         if (cursor.isOfEvents && cursor.position == endOfFile)
         {
             DurableFiles.writeWithoutFsync(
                 dataDir.resolve(CURSOR_FILE), Long.toString(endOfFile).getBytes(StandardCharsets.US_ASCII));
         }
         return cursor.position < end;
+    }
+
+    /** Returns the end of the intact frames. If that is short of the range's end, the segment has been dealt with. */
+    private long verify(final StoredRecording recording, final long from, final long to, final boolean isDirect)
+        throws IOException
+    {
+        final String segmentName = recording.segmentName(from);
+        try
+        {
+            if (isDirect)
+            {
+                return disk.verify(recording, from, to, () -> repairer.repair(segmentName));
+            }
+
+            final long end = new FrameScanner(recording).scan(from, to, FrameScanner.FrameHandler.NONE);
+            if (end < to)
+            {
+                repairer.repair(segmentName);
+            }
+            return end;
+        }
+        catch (final UncheckedIOException ex)
+        {
+            // One file must not hold up the pass. It is retried with the other damaged files.
+            status.onDamage(segmentName, segmentName + " cannot be verified or repaired: " + ex.getCause());
+            return from;
+        }
     }
 
     @Override

@@ -14,9 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +29,7 @@ import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class DiskVerifierTest
@@ -146,6 +149,46 @@ class DiskVerifierTest
             LoopDisk.run("dd", "if=" + segment, "iflag=nocache", "count=0");
             verifier.retry(suspects::add);
             assertEquals(List.of(recording.segmentName(0)), suspects, "after the intact page was evicted");
+            assertEquals(1, status.damageCount(), "until the disk's copy is intact");
+
+            LoopDisk.run("chattr", "-i", segment.toString());
+            final Path moved = Files.move(segment, segment.resolveSibling("moved"));
+            Files.createSymbolicLink(segment, segment);
+            assertThrows(UncheckedIOException.class, () -> verifier.retry(suspects::add));
+            Files.move(moved, segment, StandardCopyOption.REPLACE_EXISTING);
+            verifier.retry(suspects::add);
+            assertEquals(1, status.damageCount(), "after the file could not be opened");
+
+            Files.delete(segment);
+            verifier.retry(suspects::add);
+            assertEquals(0, status.damageCount(), "after a purge");
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void shouldRewriteCachedFramesOnBothSidesOfDamageThatNeedsAPeer() throws IOException
+    {
+        try (LoopDisk disk = LoopDisk.mount(dir))
+        {
+            recording = recordingIn(disk.root());
+            final int everywhere = positions.floor(TERM_LENGTH / 2) + RecordedFrames.HEADER_LENGTH;
+            final byte[] flipped = frames.array().clone();
+            flipped[everywhere] ^= 1;
+            segment = Files.write(recording.files().file(0), flipped);
+            flipOnDisk(disk, RecordedFrames.HEADER_LENGTH);
+            flipOnDisk(disk, TERM_LENGTH + RecordedFrames.HEADER_LENGTH);
+
+            assertEquals(SEGMENT_LENGTH, verifier.verify(recording, 0, SEGMENT_LENGTH, () ->
+            {
+                try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw"))
+                {
+                    file.seek(everywhere);
+                    file.write(frames.get(everywhere));
+                }
+            }));
+            assertEquals(2, status.repairCount());
+            assertEquals(SEGMENT_LENGTH, FrameScanner.scanDirect(recording, 0, SEGMENT_LENGTH));
         }
     }
 
