@@ -65,6 +65,12 @@ public final class BookAllocator
         return new Order(memory, ubs, referenceData);
     }
 
+    /** Loads the cache line at each reference. Wrong references are harmless. */
+    void prefetch(final int[] refs, final int count)
+    {
+        memory.prefetch(refs, count, 1 << UNIT_BITS);
+    }
+
     OffHeapMemory records()
     {
         return memory;

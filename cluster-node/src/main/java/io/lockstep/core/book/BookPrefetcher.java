@@ -10,8 +10,8 @@ import io.lockstep.core.ubs.UBSCore;
  * runs for all commands before the next step. This is group prefetching: Chen et al., "Improving Hash Join Performance
  * through Prefetching", ICDE 2004.
  * <p>
- * The loops are short and nearly branch-free, so that the processor overlaps many iterations. Where an order or level
- * is missing they read record 0, which always exists.
+ * A step first gathers its addresses, and then loads them in a loop of a few instructions, so that the processor
+ * overlaps many iterations. Where an order or level is missing it reads record 0, which always exists.
  * <p>
  * Nothing here changes the books, so wrong hints are harmless. Single-threaded; allocates nothing.
  */
@@ -22,7 +22,11 @@ public final class BookPrefetcher
     /** With fewer open orders the books stay in the cache, and prefetching costs more than it saves. */
     public static final int LEAST_ORDERS = 16_384;
 
+    /** The distance from a reference to the second cache line of its order. */
+    private static final int SECOND_LINE = BookAllocator.ORDER_UNITS / 2;
+
     private final Books books;
+    private final BookAllocator memory;
     private final UBSCore ubs;
     private final OrdersById openById;
     private final Order view;
@@ -43,24 +47,22 @@ public final class BookPrefetcher
     private final int[] joined = new int[MAX_COMMANDS];
     private int joiningCount;
     private final PricePage[] pages = new PricePage[2 * MAX_COMMANDS];
+    /** What one step is about to load. A command has at most five references in it. */
+    private final int[] refs = new int[5 * MAX_COMMANDS];
+    private final int[] accounts = new int[MAX_COMMANDS];
+    private final int[] balances = new int[MAX_COMMANDS];
     /**
      * A call through this array is megamorphic, so C2 compiles each stage by itself. Inlined into one large caller, the
      * stages can exhaust its inlining budget. Their loops then make calls, and overlap far fewer misses.
      */
-    private final Stage[] stages = {
-        this::findOrdersAndPages, () -> readNeighbours() + readOwnersLists(), () -> readPages() + readJoinedLevels()};
+    private final Runnable[] stages = {this::findOrdersAndPages, this::readNeighbours, this::readPagesAndJoinedLevels};
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
-
-    private interface Stage
-    {
-        /** Returns the sum of what it has read. */
-        long read();
-    }
 
     public BookPrefetcher(final Books books, final BookAllocator memory, final OrdersById openById, final UBSCore ubs)
     {
         this.books = books;
+        this.memory = memory;
         this.ubs = ubs;
         this.openById = openById;
         view = memory.newView();
@@ -107,9 +109,9 @@ public final class BookPrefetcher
     {
         if (count + joiningCount > 0)
         {
-            for (final Stage stage : stages)
+            for (final Runnable stage : stages)
             {
-                sum += stage.read();
+                stage.run();
             }
         }
         count = 0;
@@ -117,26 +119,24 @@ public final class BookPrefetcher
         joiningCount = 0;
     }
 
-    private long findOrdersAndPages()
+    private void findOrdersAndPages()
     {
         for (int i = 0; i < count; i++)
         {
             orders[i] = openById.peek(orderIds[i]);
         }
-        final long read = readOrders();
+        readOrders();
         findPages();
-        return read;
     }
 
-    private long readOrders()
+    private void readOrders()
     {
-        long read = 0;
         for (int i = 0; i < count; i++)
         {
-            view.at(orders[i]);
-            read += view.orderId() + view.cumLots();
+            refs[2 * i] = orders[i];
+            refs[2 * i + 1] = orders[i] + SECOND_LINE;
         }
-        return read;
+        memory.prefetch(refs, 2 * count);
     }
 
     /** Finds the price pages that orders join, then those that they leave. */
@@ -158,54 +158,47 @@ public final class BookPrefetcher
         }
     }
 
-    private long readNeighbours()
+    /** Reads each order's neighbours, level, account and balance, and the account's orders beside one that closes. */
+    private void readNeighbours()
     {
-        long read = 0;
+        int refCount = 0;
         for (int i = 0; i < count; i++)
         {
             view.at(orders[i]);
-            read += levels.first(view.next()) + levels.first(view.previous()) + levels.first(view.level()) +
-                view.owner().accountSeq() + ubs.available(view.payHandle());
+            refs[refCount++] = view.next();
+            refs[refCount++] = view.previous();
+            refs[refCount++] = view.level();
+            accounts[i] = view.accountIndex();
+            balances[i] = view.payHandle();
         }
-        return read;
-    }
-
-    private long readOwnersLists()
-    {
-        long read = 0;
         for (int i = 0; i < endingCount; i++)
         {
-            final int next = view.at(orders[ending[i]]).nextOfAccount();
-            read += view.at(view.previousOfAccount()).cumLots() + view.at(next).cumLots();
+            view.at(orders[ending[i]]);
+            refs[refCount++] = view.nextOfAccount() + SECOND_LINE;
+            refs[refCount++] = view.previousOfAccount() + SECOND_LINE;
         }
-        return read;
+        memory.prefetch(refs, refCount);
+        ubs.prefetchAccounts(accounts, count);
+        ubs.prefetchBalances(balances, count);
     }
 
-    private long readPages()
+    private void readPagesAndJoinedLevels()
     {
         for (int i = 0; i < joiningCount; i++)
         {
             joined[i] = null == pages[i] ? 0 : joined[i] + pages[i].levels;
         }
+        memory.prefetch(joined, joiningCount);
         long read = 0;
         for (int i = joiningCount; i < joiningCount + count; i++)
         {
             read += null == pages[i] ? 0 : pages[i].key;
         }
-        return read;
-    }
-
-    private long readJoinedLevels()
-    {
+        sum += read;
         for (int i = 0; i < joiningCount; i++)
         {
             joined[i] = levels.last(joined[i]);
         }
-        long read = 0;
-        for (int i = 0; i < joiningCount; i++)
-        {
-            read += levels.last(joined[i]);
-        }
-        return read;
+        memory.prefetch(joined, joiningCount);
     }
 }
