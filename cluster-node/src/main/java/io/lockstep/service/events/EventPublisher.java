@@ -230,7 +230,7 @@ public final class EventPublisher implements EventStreamState
         assert !hasEnded : "no event follows the reply of its command";
         if (isOpen)
         {
-            finish(false);
+            finishPrevious();
         }
         length = BODY_OFFSET + blockLength;
         final long endPosition = EventStream.positionAfter(eventPosition, length);
@@ -281,6 +281,12 @@ public final class EventPublisher implements EventStreamState
     {
         buffer.wrap(address, length);
         return buffer;
+    }
+
+    /** A compilation unit of its own, so that C2 does not inline the hash into the code of every event. */
+    private void finishPrevious()
+    {
+        finish(false);
     }
 
     private void finish(final boolean isLastOfCommand)

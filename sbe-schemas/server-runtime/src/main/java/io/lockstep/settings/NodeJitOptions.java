@@ -22,7 +22,7 @@ public final class NodeJitOptions
         "io.lockstep.core.order.TradedIdLog::listLatest",
         "io.lockstep.service.events.EventEncoder::onOrderAccepted",
         "io.lockstep.service.events.EventEncoder::onTrade",
-        "io.lockstep.service.events.EventPublisher::finish",
+        "io.lockstep.service.events.EventPublisher::finishPrevious",
         "io.lockstep.service.events.EventBatch::offer");
 
     /** A benchmark reads this field of another checkout by its name. */
