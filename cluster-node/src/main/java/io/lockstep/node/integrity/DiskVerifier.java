@@ -46,7 +46,7 @@ final class DiskVerifier
             return end;
         }
         repair.run();
-        return verify(recording, end, to);
+        return verify(recording, from, to);
     }
 
     /** Returns what {@link FrameScanner#scan} does. Damage that is also in the page cache is left to the caller. */
@@ -59,7 +59,7 @@ final class DiskVerifier
         }
 
         final long cachedEnd = scanCache(recording, from, to);
-        if (cachedEnd > diskEnd)
+        if (cachedEnd >= to)
         {
             repair(new Damage(recording, diskEnd, cachedEnd, false));
         }

@@ -156,14 +156,33 @@ public final class Scrubber extends StoppableLoop
         }
         else if (null != suspect)
         {
-            repairer.repair(suspect);
-            // A reader that fails again and again must not keep the disk busy.
-            pause(IDLE_NS / 10);
+            repairSuspect(suspect);
         }
-        else if (isDue)
+        // A pass also advances after a suspect, because many damaged files can keep the queue from emptying.
+        if (isDue && !isStopped())
         {
             advance(recovery.isDue() && (0 == stepCount++ % 2 || !events.isDue()) ? recovery : events);
         }
+    }
+
+    private void repairSuspect(final String segmentName) throws IOException
+    {
+        try
+        {
+            repairer.repair(segmentName);
+        }
+        catch (final UncheckedIOException ex)
+        {
+            onInaccessible(segmentName, ex);
+        }
+        // A reader that fails again and again must not keep the disk busy.
+        pause(IDLE_NS / 10);
+    }
+
+    /** One file must not hold up the scrub. It is retried with the other damaged files. */
+    private void onInaccessible(final String segmentName, final UncheckedIOException failure)
+    {
+        status.onDamage(segmentName, segmentName + " cannot be verified or repaired: " + failure.getCause());
     }
 
     private String nextSuspect(final long timeoutNs)
@@ -278,8 +297,7 @@ public final class Scrubber extends StoppableLoop
         }
         catch (final UncheckedIOException ex)
         {
-            // One file must not hold up the pass. It is retried with the other damaged files.
-            status.onDamage(segmentName, segmentName + " cannot be verified or repaired: " + ex.getCause());
+            onInaccessible(segmentName, ex);
             return from;
         }
     }

@@ -187,7 +187,7 @@ class DiskVerifierTest
                     file.write(frames.get(everywhere));
                 }
             }));
-            assertEquals(2, status.repairCount());
+            assertEquals(1, status.repairCount());
             assertEquals(SEGMENT_LENGTH, FrameScanner.scanDirect(recording, 0, SEGMENT_LENGTH));
         }
     }
