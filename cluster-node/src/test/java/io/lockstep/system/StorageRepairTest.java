@@ -507,15 +507,42 @@ class StorageRepairTest
             catalog.storeStopPosition(events.id(), 2 * length, 0);
             Files.delete(events.files().file(0));
             final List<Object> stops = new ArrayList<>();
-            final SegmentRepairer.Owner owner = (SegmentRepairer.Owner)Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[]{SegmentRepairer.Owner.class},
-                (proxy, method, arguments) -> null == arguments ? (Object)0L : (Object)stops.add(arguments[0]));
 
-            new SegmentRepairer(dataDir, List.of(), new IntegrityStatus(), owner).repair(events.segmentName(0));
+            repairerOfStopped(dataDir, new IntegrityStatus(), stops).repair(events.segmentName(0));
 
             assertEquals(1, stops.size());
             assertEquals(List.of("0", "" + length), Files.readAllLines(dataDir.resolve("lost-events")));
         }
+    }
+
+    @Test
+    void shouldFinishAPassWhileSuspectsKeepWaiting() throws IOException
+    {
+        try (TestCluster cluster = TestCluster.prepare(1))
+        {
+            runUntilSnapshot(cluster);
+            final Path dataDir = cluster.dataDir(0);
+            final IntegrityStatus status = new IntegrityStatus();
+            final SegmentRepairer repairer = repairerOfStopped(dataDir, status, new ArrayList<>());
+            try (Scrubber scrubber = new Scrubber(dataDir, repairer, status, 8))
+            {
+                // Each takes a tenth of a second, so the queue outlasts the test.
+                IntStream.range(0, 5_000).forEach((i) -> scrubber.suspect((1_000 + i) + "-0.rec"));
+                Files.createFile(dataDir.resolve(Scrubber.TRIGGER));
+                scrubber.start();
+                Await.until("a pass of the scrub", () -> status.scrubPassCount() > 0);
+            }
+            assertEquals(0, status.damageCount());
+        }
+    }
+
+    /** @param stops gets the reason of each stop that the repairer asks for. */
+    private static SegmentRepairer repairerOfStopped(
+        final Path dataDir, final IntegrityStatus status, final List<Object> stops)
+    {
+        return new SegmentRepairer(dataDir, List.of(), status, (SegmentRepairer.Owner)Proxy.newProxyInstance(
+            StorageRepairTest.class.getClassLoader(), new Class<?>[]{SegmentRepairer.Owner.class},
+            (proxy, method, arguments) -> null == arguments ? (Object)0L : (Object)stops.add(arguments[0])));
     }
 
     private static void runUntilSnapshot(final TestCluster cluster)
