@@ -85,14 +85,21 @@ class CheckpointFolderTest
         final byte[] bytes = Files.readAllBytes(file);
         for (int i = 0; i < bytes.length; i++)
         {
-            Files.write(file, Arrays.copyOf(bytes, i));
+            replace(file, Arrays.copyOf(bytes, i));
             assertEquals(mark(9), newest(folder).mark(), "cut at " + i);
 
             final byte[] changed = bytes.clone();
             changed[i] ^= 1;
-            Files.write(file, changed);
+            replace(file, changed);
             assertEquals(mark(9), newest(folder).mark(), "changed at " + i);
         }
+    }
+
+    /** Deletes first, because ext4 flushes a file that is truncated and rewritten. */
+    private static void replace(final Path file, final byte[] bytes) throws IOException
+    {
+        Files.delete(file);
+        Files.write(file, bytes);
     }
 
     @Test
