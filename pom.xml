@@ -231,7 +231,9 @@
             <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
           </executions>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g ${test.jit.hot} ${test.jvmArgs}</argLine>
+            <excludedGroups>${test.excludedGroups}</excludedGroups>
+            <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <maven.home>${maven.home}</maven.home>
@@ -305,7 +307,6 @@
         <!-- Two cores carry only two stores, or one whole exchange. -->
         <test.forks.bridge>2</test.forks.bridge>
         <test.forks.launcher>1</test.forks.launcher>
-        <skipITs>true</skipITs>
       </properties>
     </profile>
     <profile>

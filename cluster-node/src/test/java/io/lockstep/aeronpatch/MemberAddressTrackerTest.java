@@ -3,6 +3,7 @@ package io.lockstep.aeronpatch;
 import io.lockstep.net.AsyncNameResolver;
 import io.lockstep.testing.Await;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("system")
 class MemberAddressTrackerTest
 {
     private static final String MEMBER = "node.test";

@@ -12,6 +12,7 @@ import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.SelfTradePrevention;
 import io.lockstep.core.types.Side;
 import io.lockstep.core.types.TimeInForce;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +47,7 @@ class AuctionPriceTest
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("system")
     void shouldFindWhatLookingAtEveryTickFinds(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);

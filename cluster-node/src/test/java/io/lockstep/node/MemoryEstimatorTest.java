@@ -41,6 +41,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("system")
 class MemoryEstimatorTest
 {
     /** A part of the limits by a power of two: tables that double are as full as at the limits. */

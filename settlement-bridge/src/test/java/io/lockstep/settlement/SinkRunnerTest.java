@@ -17,6 +17,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -220,6 +221,7 @@ class SinkRunnerTest
 
     @Test
     @Timeout(120)
+    @Tag("system")
     void shouldHaltWhileTheStoreRefusesAndResumeByItself()
     {
         cluster.addAll(EventStreamFixture.random(4, 100).events());

@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.jmh;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs {@code benchmarks.jar} as the manual does, with JMH's options and none for the JVM's modules. */
 @Timeout(240)
+@Tag("system")
 class BenchmarksJarIT
 {
     private static final String BRIEFLY = " -wi 0 -i 1 -r 20ms -foe true -p kind=FOK -p orders=1000";

@@ -10,6 +10,7 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The tail against real archives, each with the recording of one node. */
 @Timeout(120)
+@Tag("system")
 class EventTailTest
 {
     private static final EventScript SCRIPT = new EventScript(0x5EED, 300);

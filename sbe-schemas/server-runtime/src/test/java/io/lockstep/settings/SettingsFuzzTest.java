@@ -1,6 +1,7 @@
 package io.lockstep.settings;
 
 import io.lockstep.settings.testing.Fuzzer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -163,6 +164,7 @@ class SettingsFuzzTest
     @ParameterizedTest
     @ValueSource(strings = {" ", "\t", "\u00A0", "\u200B", ",a", ",a:1", "a:", "#", "\\\n", "\""})
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("system")
     void shouldJudgeALongValueInLinearTime(final String unit) throws Exception
     {
         final String value = "x" + unit.repeat(500_000) + "y";

@@ -10,6 +10,7 @@ import io.lockstep.settlement.cql.NodeWatcher.Nodes;
 import io.lockstep.testing.TestPorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Uses three simulated nodes. */
 @Timeout(120)
+@Tag("system")
 class NodeRestartDetectorTest
 {
     private static final String PROBE = "SELECT gossip_generation FROM system.local WHERE key = 'local'";

@@ -5,6 +5,7 @@ import io.lockstep.sbe.EventStream;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The event archive and old nodes' disks as sources of a record. */
+@Tag("system")
 class ArchiveSourceTest
 {
     @TempDir

@@ -10,6 +10,7 @@ import io.lockstep.settlement.sink.TableGroup;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.MemoryTables;
 import io.lockstep.tools.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Cuts random runs of the real core, and applies the corrections to a second core that stopped at the cut. */
+@Tag("system")
 class CorrectionsTest
 {
     private static final int COMMANDS = 1_500;

@@ -6,6 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.lockstep.clock.SlewedClock;
 import io.lockstep.idle.WakeupGroup;
 import io.lockstep.net.UdpSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 @Timeout(60)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("system")
 class MediaDriverLauncherTest
 {
     @Test

@@ -23,6 +23,7 @@ import io.lockstep.settlement.released.FutureEvents;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The events of the real core, for random commands, pass the verifier, and so do the rows written for them. */
+@Tag("system")
 class CoreEventsVerificationTest
 {
     private static final int COMMANDS = 5_000;

@@ -41,6 +41,7 @@ import io.lockstep.settlement.Attributions;
 import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.WorkingOrders;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,6 +51,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Corrupts each event type in turn, and expects the matching check to fail. */
 @Timeout(30)
+@Tag("system")
 class EventVerificationTest
 {
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;

@@ -15,6 +15,7 @@ import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.source.SettlementEvent;
 import io.lockstep.settlement.verify.MemoryTopics.Message;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Every day has the same trades. Verifying one costs the same on any day, and a separate pass finds surplus rows. */
+@Tag("system")
 class RangeReadsTest
 {
     private static final long ALICE = 1001;

@@ -9,6 +9,7 @@ import io.lockstep.settlement.cql.CqlSchema;
 import io.lockstep.settlement.cql.Table;
 import io.lockstep.settlement.cql.TableDefinition;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tables in memory are damaged, expired, upgraded and ahead. {@link LiveCorruptions} damages real ones. */
 @Timeout(60)
+@Tag("system")
 class TableVerificationTest
 {
     private static final int EVENTS = 300;

@@ -13,6 +13,7 @@ import io.lockstep.settlement.EventStreamFixture;
 import io.lockstep.settlement.kafka.KafkaTopics;
 import io.lockstep.settlement.source.SettlementEvent;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Injects one fault at a time, and expects only the matching check to fail. */
 @Timeout(30)
+@Tag("system")
 class VerificationTest
 {
     private static final int BUSY_PARTITION = ExpectedLegs.partition(1001);

@@ -1,6 +1,7 @@
 package io.lockstep.benchmarks.replay;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,7 @@ class ReplayTest
     }
 
     @Test
+    @Tag("system")
     void shouldTimeTheCore()
     {
         assertEquals(0, Replay.execute(new PrintStream(out, true, StandardCharsets.UTF_8), System.err,

@@ -27,6 +27,7 @@ import io.lockstep.sbe.client.ReplayStatus;
 import io.lockstep.service.RandomExchange;
 import io.lockstep.util.UncheckedIo;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * failure and set by {@code -Dmodel.seed}.
  */
 @Timeout(120)
+@Tag("system")
 class RestoringEventFeedTest
 {
     private static final int COMMANDS = 2_000;

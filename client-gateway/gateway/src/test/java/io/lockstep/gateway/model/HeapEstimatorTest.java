@@ -2,6 +2,7 @@ package io.lockstep.gateway.model;
 
 import io.lockstep.sbe.common.Side;
 import io.lockstep.sbe.common.TimeInForce;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * measured bytes.
  */
 @Timeout(120)
+@Tag("system")
 class HeapEstimatorTest
 {
     private static final int ACCOUNTS = 10_000;

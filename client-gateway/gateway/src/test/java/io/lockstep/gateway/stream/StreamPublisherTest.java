@@ -170,6 +170,7 @@ class StreamPublisherTest
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("system")
     void shouldEndEveryClosedOrderWithOneFinalReportWhateverHistoryIsKept(final long seed)
     {
         final RandomExchange exchange = new RandomExchange(seed, 4_000, 0, FeatureLevel.LATEST);

@@ -8,6 +8,7 @@ import io.lockstep.gateway.fix.FixProfile;
 import io.lockstep.gateway.fix.SessionKind;
 import io.lockstep.gateway.security.ApiKeyFile.NewKey;
 import io.lockstep.testing.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(120)
+@Tag("system")
 class LaggingModelTest
 {
     private static final long MAX_AGE_MS = 8_000;

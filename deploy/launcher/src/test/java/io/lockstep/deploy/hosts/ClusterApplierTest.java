@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ class ClusterApplierTest
     }
 
     @Test
+    @Tag("system")
     void shouldChangeNoHostForACertificateThatNoProcessWouldServe() throws IOException, GeneralSecurityException
     {
         final String first = ServerIdentity.readOrIssue(dir.resolve("1.p12"), List.of("first")).serverPem();

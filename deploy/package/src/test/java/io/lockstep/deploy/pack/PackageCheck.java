@@ -19,12 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** The archive as the build made it, unpacked in a folder with a blank in its name. Runs after the package phase. */
+@Tag("system")
 class PackageCheck
 {
     private static final Path TARGET = Path.of("target").toAbsolutePath();

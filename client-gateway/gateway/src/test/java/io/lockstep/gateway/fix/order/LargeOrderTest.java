@@ -4,6 +4,7 @@ import io.lockstep.gateway.fix.FixClient;
 import io.lockstep.gateway.fix.FixExchange;
 import io.lockstep.gateway.websocket.KeyGateway;
 import io.lockstep.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Orders that reach the limit on fills, through a real node. An iceberg offers 100 fills. */
+@Tag("system")
 class LargeOrderTest
 {
     private static final String ORDER = "symbol=BTCUSDT&type=LIMIT&price=100&quantity=100";

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Stubs the status pages of three nodes, the second of which is the leader. A stub completes a requested snapshot when
  * its status is polled.
  */
+@Tag("system")
 class SnapshotRequesterTest
 {
     private static final int NODES = 3;
