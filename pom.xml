@@ -89,6 +89,7 @@
     <test.jvmArgs></test.jvmArgs>
     <!-- Many tests wait for a timeout or a process, so several JVMs share a module's test classes. -->
     <test.forks>2</test.forks>
+    <test.forks.node>2</test.forks.node>
     <test.forks.bridge>3</test.forks.bridge>
     <test.forks.launcher>2</test.forks.launcher>
     <!-- Most tests end before C2 repays its processor time. Those of the off-heap and allocation-free code keep it. -->
@@ -212,10 +213,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dsun.net.httpserver.nodelay=true -Dlockstep.fork=${surefire.forkNumber} -Dlockstep.forks=${test.forks} ${test.jit} ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -XX:MetaspaceSize=256m -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dsun.net.httpserver.nodelay=true -Dlockstep.fork=${surefire.forkNumber} -Dlockstep.forks=${test.forks} ${test.jit} ${test.jvmArgs}</argLine>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <groups>${test.groups}</groups>
             <forkCount>${test.forks}</forkCount>
+            <!-- The file system's order differs between clones, and can leave the longest class to run alone at the end. -->
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoTests>false</failIfNoTests>
             <systemPropertyVariables>
@@ -304,6 +307,8 @@
         <test.groups>system</test.groups>
         <test.excludedGroups></test.excludedGroups>
         <test.jit.hot>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit.hot>
+        <!-- These tests wait for many elections. -->
+        <test.forks.node>3</test.forks.node>
         <!-- Two cores carry only two stores, or one whole exchange. -->
         <test.forks.bridge>2</test.forks.bridge>
         <test.forks.launcher>1</test.forks.launcher>

@@ -7,6 +7,7 @@
   <artifactId>cluster-node</artifactId>
   <name>Lockstep :: Cluster Node</name>
   <properties>
+    <test.forks>${test.forks.node}</test.forks>
     <test.jit>${test.jit.hot}</test.jit>
     <mutation.tests>*.MoneyCommandHandlerTest,*.ApprovalTest,*.ControlEdgesTest,*.RestoreClosureTest,*.ApiKeyCommandsTest,*ScenarioTest,*.AccessTableTest,*.AccountIngressTest,*.AttributionTest,*.DeduplicatorTest,*.DisconnectTest,*.IngressAdapterTest,*.OrderLifeTest,*.ProofVerifierTest,*.QuoteIngressTest,*.UBSCoreTest,*.ClosureTest,*.ClosedOrdersTest,*.OpenOrderIndexTest,*.MalformedMessageTest,*.GoldenRunTest</mutation.tests>
   </properties>
