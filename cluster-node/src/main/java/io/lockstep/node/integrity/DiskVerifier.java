@@ -63,6 +63,11 @@ final class DiskVerifier
         {
             repair(new Damage(recording, diskEnd, cachedEnd, false));
         }
+        else if (cachedEnd > diskEnd)
+        {
+            // Not reported, because these frames may be intact: one bad sector fails a whole direct read.
+            tryRewrite(new Damage(recording, diskEnd, cachedEnd, false));
+        }
         return cachedEnd;
     }
 
@@ -98,15 +103,7 @@ final class DiskVerifier
 
     private boolean repair(final Damage damage)
     {
-        try
-        {
-            rewrite(damage);
-        }
-        catch (final IOException ex)
-        {
-            LOG.warn("cannot rewrite {}: {}", damage.describe(), ex.toString());
-        }
-
+        tryRewrite(damage);
         if (FrameScanner.scanDirect(damage.recording(), damage.from(), damage.to()) >= damage.to())
         {
             unrepaired.remove(damage);
@@ -116,6 +113,18 @@ final class DiskVerifier
         unrepaired.addLast(damage);
         status.onDamage(STATUS_KEY, damage.describe() + ", which only the page cache has intact");
         return false;
+    }
+
+    private static void tryRewrite(final Damage damage)
+    {
+        try
+        {
+            rewrite(damage);
+        }
+        catch (final IOException ex)
+        {
+            LOG.warn("cannot rewrite {}: {}", damage.describe(), ex.toString());
+        }
     }
 
     /** Writes back what a read returns. That is harmless if the pages were evicted. Recreates no purged file. */

@@ -52,6 +52,7 @@ public final class Scrubber extends StoppableLoop
     private final DiskVerifier disk;
     private final long stepNs;
     private long retryNs = System.nanoTime();
+    private long lastStepNs = System.nanoTime();
     private long stepCount;
     private boolean hasDirectIo = true;
 
@@ -159,8 +160,9 @@ public final class Scrubber extends StoppableLoop
             repairSuspect(suspect);
         }
         // A pass also advances after a suspect, because many damaged files can keep the queue from emptying.
-        if (isDue && !isStopped())
+        if (isDue && !isStopped() && (null == suspect || System.nanoTime() - lastStepNs >= stepNs))
         {
+            lastStepNs = System.nanoTime();
             advance(recovery.isDue() && (0 == stepCount++ % 2 || !events.isDue()) ? recovery : events);
         }
     }

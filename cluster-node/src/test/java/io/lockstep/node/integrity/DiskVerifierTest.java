@@ -179,6 +179,10 @@ class DiskVerifierTest
             flipOnDisk(disk, RecordedFrames.HEADER_LENGTH);
             flipOnDisk(disk, TERM_LENGTH + RecordedFrames.HEADER_LENGTH);
 
+            final long frame = everywhere - RecordedFrames.HEADER_LENGTH;
+            assertEquals(frame, verifier.verify(recording, 0, SEGMENT_LENGTH, () -> {}));
+            assertEquals(frame, FrameScanner.scanDirect(recording, 0, SEGMENT_LENGTH), "while no peer answers");
+
             assertEquals(SEGMENT_LENGTH, verifier.verify(recording, 0, SEGMENT_LENGTH, () ->
             {
                 try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw"))
