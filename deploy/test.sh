@@ -12,7 +12,7 @@ TEXT
 }
 
 # Modules without a match, and tags, must not stand in the way of tests that are chosen by name.
-by_name=(-Dtest.excludedGroups= -Dsurefire.failIfNoSpecifiedTests=false)
+by_name=(-Dtest.excludedGroups= -D{surefire,failsafe}.failIfNoSpecifiedTests=false)
 
 test_class()
 {

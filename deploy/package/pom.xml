@@ -65,17 +65,7 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>packaged</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration><includes><include>**/*Check.java</include></includes></configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>

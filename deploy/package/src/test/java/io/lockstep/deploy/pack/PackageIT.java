@@ -27,7 +27,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /** The archive as the build made it, unpacked in a folder with a blank in its name. Runs after the package phase. */
 @Tag("system")
-class PackageCheck
+class PackageIT
 {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([^()\\s:#]+)[#)]");
