@@ -1,7 +1,7 @@
 package io.lockstep.client;
 
 import io.lockstep.sbe.common.MessageHeaderDecoder;
-import org.agrona.collections.Long2LongHashMap;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Arrays;
@@ -27,7 +27,12 @@ final class PendingCommands
     private final int[] lengths;
     private final int[] nexts;
     private final int[] previouses;
-    private final Long2LongHashMap slotByCorrelationId;
+    /**
+     * A chained hash table of the slots. The low bits of a correlation id select its bucket. The ids count up, so
+     * consecutive commands use the same cache line, and few share a bucket.
+     */
+    private final int[] buckets;
+    private final int[] nextsInBucket;
     private final OrderWindows orderWindows;
     private int freeHead;
     private int head = NULL_SLOT;
@@ -50,7 +55,9 @@ final class PendingCommands
         nexts = new int[slots];
         previouses = new int[slots];
         orderWindows = new OrderWindows(slots, orderWindow);
-        slotByCorrelationId = new Long2LongHashMap(2 * slots, 0.65f, NULL_SLOT);
+        buckets = new int[BitUtil.findNextPositivePowerOfTwo(slots)];
+        nextsInBucket = new int[slots];
+        Arrays.fill(buckets, NULL_SLOT);
         for (int i = 0; i < slots; i++)
         {
             nexts[i] = i + 1 < slots ? i + 1 : NULL_SLOT;
@@ -131,7 +138,8 @@ final class PendingCommands
             nexts[tail] = slot;
         }
         tail = slot;
-        slotByCorrelationId.put(correlationId, slot);
+        nextsInBucket[slot] = buckets[bucket(correlationId)];
+        buckets[bucket(correlationId)] = slot;
         if (0 != orderAccountId)
         {
             orderWindows.add(slot, orderAccountId, isExclusive);
@@ -141,7 +149,33 @@ final class PendingCommands
 
     int find(final long correlationId)
     {
-        return (int)slotByCorrelationId.get(correlationId);
+        int slot = buckets[bucket(correlationId)];
+        while (NULL_SLOT != slot && correlationIds[slot] != correlationId)
+        {
+            slot = nextsInBucket[slot];
+        }
+        return slot;
+    }
+
+    private int bucket(final long correlationId)
+    {
+        return (int)correlationId & buckets.length - 1;
+    }
+
+    private void removeFromBucket(final int slot)
+    {
+        final int bucket = bucket(correlationIds[slot]);
+        int previous = buckets[bucket];
+        if (slot == previous)
+        {
+            buckets[bucket] = nextsInBucket[slot];
+            return;
+        }
+        while (slot != nextsInBucket[previous])
+        {
+            previous = nextsInBucket[previous];
+        }
+        nextsInBucket[previous] = nextsInBucket[slot];
     }
 
     void remove(final int slot)
@@ -168,7 +202,7 @@ final class PendingCommands
         {
             previouses[next] = previous;
         }
-        slotByCorrelationId.remove(correlationIds[slot]);
+        removeFromBucket(slot);
         orderWindows.remove(slot);
         nexts[slot] = freeHead;
         freeHead = slot;
