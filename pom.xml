@@ -213,7 +213,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -XX:MetaspaceSize=256m -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dsun.net.httpserver.nodelay=true -Dlockstep.fork=${surefire.forkNumber} -Dlockstep.forks=${test.forks} ${test.jit} ${test.jvmArgs}</argLine>
+            <argLine>${jvm.opens} -Djava.io.tmpdir=${project.build.directory} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xmx1g -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED -Dagrona.strict.alignment.checks=false -Dlockstep.memory.poison=true -Dchronicle.analytics.disable=true -Dsun.net.httpserver.nodelay=true -Dlockstep.fork=${surefire.forkNumber} -Dlockstep.forks=${test.forks} ${test.jit} ${test.jvmArgs}</argLine>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <groups>${test.groups}</groups>
             <forkCount>${test.forks}</forkCount>

@@ -19,6 +19,7 @@
       <allow class="org.agrona.concurrent.UnsafeBuffer"/>
       <allow class="java.lang.ref.Cleaner"/>
       <disallow class="io\.lockstep\.core\.([A-Z]|(command|instrument|ubs|book|order)\.).*" regex="true"/>
+      <file name="HugePageAdviser"><allow pkg="java.lang.foreign"/><allow class="java.lang.invoke.MethodHandle"/></file>
     </subpackage>
     <subpackage name="instrument"><disallow class="io\.lockstep\.core\.([A-Z]|(command|ubs|book|order)\.).*" regex="true"/></subpackage>
     <subpackage name="ubs"><disallow class="io\.lockstep\.core\.([A-Z]|(command|instrument|book|order)\.).*" regex="true"/></subpackage>

@@ -105,6 +105,19 @@ public final class OffHeapMemory
         return this;
     }
 
+    /**
+     * As {@link #clear}, on huge pages if the kernel grants them. Only for a block that never grows: the advice splits
+     * its mapping, so growth would copy it.
+     */
+    public OffHeapMemory preTouch()
+    {
+        if (length > HugePageAdviser.PAGE_LENGTH)
+        {
+            HugePageAdviser.advise(address, length);
+        }
+        return clear();
+    }
+
     /** Throws if a range is out of bounds. */
     private void check(final long offset, final int bytes)
     {

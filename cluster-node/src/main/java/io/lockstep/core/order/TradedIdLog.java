@@ -119,8 +119,8 @@ public final class TradedIdLog
     public void preTouch()
     {
         Invariants.require(0 == size(), "the log is cleared only before its first key");
-        smallIndex.clear();
-        largeIndex.clear();
+        smallIndex.preTouch();
+        largeIndex.preTouch();
         pages.ensure(PRE_TOUCHED_LENGTH);
         pages.clear();
     }
@@ -455,9 +455,9 @@ public final class TradedIdLog
             bucketMask = bucketCount - 1;
         }
 
-        void clear()
+        void preTouch()
         {
-            memory.clear();
+            memory.preTouch();
         }
 
         /** @param hashes the upper halves of keys. */

@@ -31,7 +31,7 @@ final class StoredVerdict extends OffHeapRecord
 
     void clearAll()
     {
-        memory.clear();
+        memory.preTouch();
     }
 
     StoredVerdict at(final long position)

@@ -72,7 +72,7 @@ public final class VerdictLog
         if (null == records)
         {
             records = new StoredVerdict(capacity);
-            buckets = new OffHeapMemory((long)capacity * Long.BYTES).clear();
+            buckets = new OffHeapMemory((long)capacity * Long.BYTES).preTouch();
         }
     }
 
