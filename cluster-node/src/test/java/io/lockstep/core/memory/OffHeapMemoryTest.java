@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class OffHeapMemoryTest
@@ -19,6 +20,7 @@ class OffHeapMemoryTest
     void shouldAskForHugePagesAndZeroAFixedBlock() throws IOException
     {
         assumeTrue(Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage")), "the kernel has no huge pages");
+        assumeFalse(System.getenv().getOrDefault("GLIBC_TUNABLES", "").contains("hugetlb"), "glibc gives the advice");
         final OffHeapMemory memory = new OffHeapMemory(LENGTH);
         memory.putLong(LENGTH - Long.BYTES, 1);
         final Set<String> before = advisedMappings();
