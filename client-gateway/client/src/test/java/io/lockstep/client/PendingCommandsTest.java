@@ -56,7 +56,9 @@ class PendingCommandsTest
             fullWindows += isWindowFull ? 1 : 0;
             if (random.nextInt(100) < 55 && !pending.isFull() && !isWindowFull)
             {
-                pending.add(++correlationId, 1, accountId, false, 8, step, 1);
+                // Ids that differ by a large power of two share a bucket.
+                correlationId += 0 == random.nextInt(4) ? 1 : 1 << 16;
+                pending.add(correlationId, 1, accountId, false, 8, step, 1);
                 model.add(new Command(correlationId, accountId, seqs.merge(accountId, 1L, Long::sum)));
             }
             else if (!model.isEmpty())
