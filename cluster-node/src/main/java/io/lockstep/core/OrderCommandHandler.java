@@ -462,8 +462,21 @@ final class OrderCommandHandler
         target.onMove(priceTicks, addedAmount, command.requestTimeNs);
         events.onOrderMoved(
             target, target.owner().nextAccountSeq(), instrument.payAssetId(target.side()), addedAmount, leg);
-        arrive(target, instrument, priceTicks);
+        rejoin(instrument, priceTicks);
         return outcome;
+    }
+
+    /** Most moved orders do not cross the book, so they skip the call of {@link MatchingEngine#execute}. */
+    private void rejoin(final Instrument instrument, final long priceTicks)
+    {
+        if (state.books.opposite(target).isReachedBy(priceTicks) || instrument.isStopReached())
+        {
+            arrive(target, instrument, priceTicks);
+        }
+        else
+        {
+            engine.rest(target);
+        }
     }
 
     private RejectCode checkMove(
