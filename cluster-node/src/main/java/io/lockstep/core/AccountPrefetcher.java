@@ -1,7 +1,6 @@
 package io.lockstep.core;
 
 import io.lockstep.core.book.BookPrefetcher;
-import io.lockstep.core.book.Order;
 import io.lockstep.core.instrument.Instrument;
 import io.lockstep.core.order.OrderRegistry;
 import io.lockstep.core.types.RequestId;
@@ -21,7 +20,7 @@ final class AccountPrefetcher
 {
     private final UBSCore ubs;
     private final OrderRegistry registry;
-    private final Order order;
+    private final BookPrefetcher books;
 
     private final long[] accountIds = new long[MAX_COMMANDS];
     private final RequestId[] clientOrderIds = new RequestId[MAX_COMMANDS];
@@ -37,11 +36,11 @@ final class AccountPrefetcher
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
-    AccountPrefetcher(final ExchangeState state)
+    AccountPrefetcher(final ExchangeState state, final BookPrefetcher books)
     {
         ubs = state.ubs;
         registry = state.orders;
-        order = state.memory.newView();
+        this.books = books;
         Arrays.setAll(clientOrderIds, (i) -> new RequestId());
     }
 
@@ -67,23 +66,22 @@ final class AccountPrefetcher
             balances[i] = ubs.peekBalance(accounts[i >> 1], balances[i]);
         }
         ubs.prefetchBalances(balances, 2 * count);
-        sum += readOwnOrders() + readIds();
+        announceOwnOrders();
+        sum += readIds();
         count = 0;
     }
 
     /**
-     * Prefetches each account's newest open order, to which a new order is linked, and its oldest kept closed order,
+     * Announces each account's newest open order, to which a new order is linked, and its oldest kept closed order,
      * which is evicted when another one is kept.
      */
-    private long readOwnOrders()
+    private void announceOwnOrders()
     {
-        long read = 0;
         for (int i = 0; i < count; i++)
         {
             final Account account = ubs.accountAt(accounts[i]);
-            read += order.at(account.lastOrder()).cumLots() + order.at(account.firstKeptOrder()).orderId();
+            books.onOwner(account.lastOrder(), account.firstKeptOrder());
         }
-        return read;
     }
 
     private long readIds()

@@ -26,7 +26,7 @@ public final class CommandPrefetcher
 
     /** The records and balances of fewer accounts stay in the second-level cache. */
     private static final int LEAST_ACCOUNTS = 1_024;
-    private static final int LEAST_ID_SEARCHES = MAX_COMMANDS / 4;
+    private static final int LEAST_ID_SEARCHES = 8;
 
     private final ExchangeState state;
     private final UBSCore ubs;
@@ -41,8 +41,8 @@ public final class CommandPrefetcher
         this.state = state;
         ubs = state.ubs;
         registry = state.orders;
-        accounts = new AccountPrefetcher(state);
         books = new BookPrefetcher(state.books, state.memory, registry.openById(), ubs);
+        accounts = new AccountPrefetcher(state, books);
         order = state.memory.newView();
     }
 

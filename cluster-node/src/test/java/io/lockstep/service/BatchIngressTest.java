@@ -103,7 +103,7 @@ class BatchIngressTest
             final long logPosition = fixture.logPosition + entry;
             final long nowNs = ServiceFixture.NOW_NS + logPosition;
             batch.begin(Packing.XOR, BatchFormat.MAX_LENGTH);
-            for (int i = 0; i < 40; i++)
+            for (int i = 0; i < BookPrefetcher.MAX_COMMANDS + 8; i++)
             {
                 final int length = fixture.limit(1002, Side.BUY, 1 + random.nextInt(60), 1, entry + "-" + i);
                 fixture.buffer.putByte(random.nextInt(length), (byte)random.nextInt());

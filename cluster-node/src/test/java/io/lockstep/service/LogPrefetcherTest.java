@@ -3,6 +3,7 @@ package io.lockstep.service;
 import com.sun.management.ThreadMXBean;
 import io.aeron.logbuffer.Header;
 import io.lockstep.core.CommandPrefetcher;
+import io.lockstep.core.command.ReplaceOrder;
 import io.lockstep.sbe.common.Side;
 import io.lockstep.service.ingress.LogPrefetcher;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteOrder;
 import java.util.SplittableRandom;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,7 +25,7 @@ class LogPrefetcherTest
     private static final int RUNS = 20_000;
 
     private final ServiceFixture service = new ServiceFixture();
-    private final LogTerm term = new LogTerm(16 * 1024);
+    private final LogTerm term = new LogTerm(64 * 1024);
     private LogPrefetcher lookahead;
     private byte[] order;
 
@@ -78,6 +80,28 @@ class LogPrefetcherTest
             term.append(order);
         }
         assertEquals((CommandPrefetcher.MAX_COMMANDS - 1) * length, lookahead.prefetch(term.buffer, 0));
+    }
+
+    /** A replacement has the most records to prefetch. The second round fails if the first left any behind. */
+    @Test
+    void shouldHaveRoomForFullRoundsOfReplacements()
+    {
+        service.send(service.limit(1001, Side.SELL, 5_000_000, 10, "a"));
+        final CommandPrefetcher prefetcher = service.core.prefetcher();
+        final ReplaceOrder replace = new ReplaceOrder();
+        replace.target.instrumentId = 1;
+        replace.target.orderId = 1;
+        replace.replacement.accountId = 1001;
+        replace.replacement.price = 5_000_000;
+
+        for (int round = 0; round < 2; round++)
+        {
+            for (int i = 0; i < CommandPrefetcher.MAX_COMMANDS; i++)
+            {
+                prefetcher.onReplace(replace);
+            }
+            assertDoesNotThrow(prefetcher::read);
+        }
     }
 
     @Test

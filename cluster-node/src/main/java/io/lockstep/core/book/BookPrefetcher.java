@@ -17,8 +17,8 @@ import io.lockstep.core.ubs.UBSCore;
  */
 public final class BookPrefetcher
 {
-    /** Maximum number of commands announced between two calls of {@link #read}. */
-    public static final int MAX_COMMANDS = 32;
+    /** Maximum number of commands announced between two calls of {@link #read}. More were no faster. */
+    public static final int MAX_COMMANDS = 64;
     /** With fewer open orders the books stay in the cache, and prefetching costs more than it saves. */
     public static final int LEAST_ORDERS = 16_384;
 
@@ -46,16 +46,25 @@ public final class BookPrefetcher
     private final long[] priceTicks = new long[MAX_COMMANDS];
     private final int[] joined = new int[MAX_COMMANDS];
     private int joiningCount;
-    private final PricePage[] pages = new PricePage[2 * MAX_COMMANDS];
-    /** What one step is about to load. A command has at most five references in it. */
-    private final int[] refs = new int[5 * MAX_COMMANDS];
+    private final PricePage[] pages = new PricePage[MAX_COMMANDS];
+    /** The orders that are alone at their price. Removing any other order leaves its price page unread. */
+    private final int[] alone = new int[MAX_COMMANDS];
+    private int aloneCount;
+    /** Both cache lines of each command's order. */
+    private final int[] orderLines = new int[2 * MAX_COMMANDS];
+    /**
+     * The records that commands link or unlink, at most eight for each. One loop loads them all, because a short loop
+     * waits for a whole miss with little to overlap it.
+     */
+    private final int[] linked = new int[8 * MAX_COMMANDS];
+    private int linkedCount;
     private final int[] accounts = new int[MAX_COMMANDS];
     private final int[] balances = new int[MAX_COMMANDS];
     /**
      * A call through this array is megamorphic, so C2 compiles each stage by itself. Inlined into one large caller, the
      * stages can exhaust its inlining budget. Their loops then make calls, and overlap far fewer misses.
      */
-    private final Runnable[] stages = {this::findOrdersAndPages, this::readNeighbours, this::readPagesAndJoinedLevels};
+    private final Runnable[] stages = {this::findOrdersAndPages, this::readJoinedLevels, this::readNeighbours};
     /** Keeps the JIT compiler from eliminating the prefetching reads. */
     private long sum;
 
@@ -96,6 +105,13 @@ public final class BookPrefetcher
         join(MAX_COMMANDS, Books.sideNumber(instrumentId, side), ticks);
     }
 
+    /** Announces a new order's account, by its newest open order and its oldest kept closed order. */
+    public void onOwner(final int lastOrder, final int firstKeptOrder)
+    {
+        linked[linkedCount++] = lastOrder + SECOND_LINE;
+        linked[linkedCount++] = firstKeptOrder;
+    }
+
     private void join(final int command, final int sideNumber, final long ticks)
     {
         joining[joiningCount] = command;
@@ -114,6 +130,12 @@ public final class BookPrefetcher
                 stage.run();
             }
         }
+        else
+        {
+            // With small books, only accounts are announced.
+            memory.prefetch(linked, linkedCount);
+        }
+        linkedCount = 0;
         count = 0;
         endingCount = 0;
         joiningCount = 0;
@@ -133,13 +155,13 @@ public final class BookPrefetcher
     {
         for (int i = 0; i < count; i++)
         {
-            refs[2 * i] = orders[i];
-            refs[2 * i + 1] = orders[i] + SECOND_LINE;
+            orderLines[2 * i] = orders[i];
+            orderLines[2 * i + 1] = orders[i] + SECOND_LINE;
         }
-        memory.prefetch(refs, 2 * count);
+        memory.prefetch(orderLines, 2 * count);
     }
 
-    /** Finds the price pages that orders join, then those that they leave. */
+    /** Finds the price pages that orders join. */
     private void findPages()
     {
         for (int i = 0; i < joiningCount; i++)
@@ -150,55 +172,66 @@ public final class BookPrefetcher
             pages[i] = side.peekPage(priceTicks[i]);
             joined[i] = side.slotOf(priceTicks[i]);
         }
-        for (int i = 0; i < count; i++)
-        {
-            view.at(orders[i]);
-            pages[joiningCount + i] =
-                Order.NONE == orders[i] ? null : books.side(view.sideNumber()).peekPage(view.priceTicks());
-        }
     }
 
-    /** Reads each order's neighbours, level, account and balance, and the account's orders beside one that closes. */
-    private void readNeighbours()
-    {
-        int refCount = 0;
-        for (int i = 0; i < count; i++)
-        {
-            view.at(orders[i]);
-            refs[refCount++] = view.next();
-            refs[refCount++] = view.previous();
-            refs[refCount++] = view.level();
-            accounts[i] = view.accountIndex();
-            balances[i] = view.payHandle();
-        }
-        for (int i = 0; i < endingCount; i++)
-        {
-            view.at(orders[ending[i]]);
-            refs[refCount++] = view.nextOfAccount() + SECOND_LINE;
-            refs[refCount++] = view.previousOfAccount() + SECOND_LINE;
-        }
-        memory.prefetch(refs, refCount);
-        ubs.prefetchAccounts(accounts, count);
-        ubs.prefetchBalances(balances, count);
-    }
-
-    private void readPagesAndJoinedLevels()
+    /** Reads the levels that orders join, to find the last order of each. */
+    private void readJoinedLevels()
     {
         for (int i = 0; i < joiningCount; i++)
         {
             joined[i] = null == pages[i] ? 0 : joined[i] + pages[i].levels;
         }
         memory.prefetch(joined, joiningCount);
-        long read = 0;
-        for (int i = joiningCount; i < joiningCount + count; i++)
-        {
-            read += null == pages[i] ? 0 : pages[i].key;
-        }
-        sum += read;
         for (int i = 0; i < joiningCount; i++)
         {
-            joined[i] = levels.last(joined[i]);
+            linked[linkedCount + i] = levels.last(joined[i]);
         }
-        memory.prefetch(joined, joiningCount);
+        linkedCount += joiningCount;
+    }
+
+    /**
+     * Reads the records that earlier steps gathered. Also reads each order's neighbours, level, account and balance,
+     * and the account's orders beside one that closes.
+     */
+    private void readNeighbours()
+    {
+        int refCount = linkedCount;
+        aloneCount = 0;
+        for (int i = 0; i < count; i++)
+        {
+            final int next = view.at(orders[i]).next();
+            final int previous = view.previous();
+            linked[refCount++] = next;
+            linked[refCount++] = previous;
+            linked[refCount++] = view.level();
+            accounts[i] = view.accountIndex();
+            balances[i] = view.payHandle();
+            alone[aloneCount] = orders[i];
+            aloneCount += next == previous ? 1 : 0;
+        }
+        for (int i = 0; i < endingCount; i++)
+        {
+            view.at(orders[ending[i]]);
+            linked[refCount++] = view.nextOfAccount() + SECOND_LINE;
+            linked[refCount++] = view.previousOfAccount() + SECOND_LINE;
+        }
+        memory.prefetch(linked, refCount);
+        ubs.prefetchAccounts(accounts, count);
+        ubs.prefetchBalances(balances, count);
+        readLeftPages();
+    }
+
+    private void readLeftPages()
+    {
+        long read = 0;
+        for (int i = 0; i < aloneCount; i++)
+        {
+            if (Order.NONE != alone[i])
+            {
+                final PricePage page = books.side(view.at(alone[i]).sideNumber()).peekPage(view.priceTicks());
+                read += null == page ? 0 : page.key;
+            }
+        }
+        sum += read;
     }
 }
