@@ -49,7 +49,7 @@
     <!-- Gateway, tools, logging -->
     <netty.version>4.2.22.Final</netty.version>
     <quickfixj.version>2.3.2</quickfixj.version>
-    <jackson.version>3.3.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.23.1</jackson2.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <picocli.version>4.7.7</picocli.version>
