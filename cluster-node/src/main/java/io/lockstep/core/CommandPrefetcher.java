@@ -26,6 +26,7 @@ public final class CommandPrefetcher
 
     /** The records and balances of fewer accounts stay in the second-level cache. */
     private static final int LEAST_ACCOUNTS = 1_024;
+    /** Fewer searches have too few misses to overlap, whatever the size of the batch. */
     private static final int LEAST_ID_SEARCHES = 8;
 
     private final ExchangeState state;

@@ -466,7 +466,10 @@ final class OrderCommandHandler
         return outcome;
     }
 
-    /** Most moved orders do not cross the book, so they skip the call of {@link MatchingEngine#execute}. */
+    /**
+     * Most moved orders do not cross the book, so they skip the call of {@link MatchingEngine#execute}. If a stop is
+     * due, the order takes the full path, which triggers that stop.
+     */
     private void rejoin(final Instrument instrument, final long priceTicks)
     {
         if (state.books.opposite(target).isReachedBy(priceTicks) || instrument.isStopReached())

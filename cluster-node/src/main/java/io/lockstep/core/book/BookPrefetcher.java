@@ -17,7 +17,7 @@ import io.lockstep.core.ubs.UBSCore;
  */
 public final class BookPrefetcher
 {
-    /** Maximum number of commands announced between two calls of {@link #read}. More were no faster. */
+    /** Maximum number of commands announced between two calls of {@link #read}. A larger number was no faster. */
     public static final int MAX_COMMANDS = 64;
     /** With fewer open orders the books stay in the cache, and prefetching costs more than it saves. */
     public static final int LEAST_ORDERS = 16_384;
@@ -47,7 +47,7 @@ public final class BookPrefetcher
     private final int[] joined = new int[MAX_COMMANDS];
     private int joiningCount;
     private final PricePage[] pages = new PricePage[MAX_COMMANDS];
-    /** The orders that are alone at their price. Removing any other order leaves its price page unread. */
+    /** The orders that are alone at their price. Only the removal of such an order touches its price page. */
     private final int[] alone = new int[MAX_COMMANDS];
     private int aloneCount;
     /** Both cache lines of each command's order. */
@@ -105,7 +105,7 @@ public final class BookPrefetcher
         join(MAX_COMMANDS, Books.sideNumber(instrumentId, side), ticks);
     }
 
-    /** Announces a new order's account, by its newest open order and its oldest kept closed order. */
+    /** Announces the newest open order and the oldest kept order of a new order's account, once for each command. */
     public void onOwner(final int lastOrder, final int firstKeptOrder)
     {
         linked[linkedCount++] = lastOrder + SECOND_LINE;
@@ -132,7 +132,7 @@ public final class BookPrefetcher
         }
         else
         {
-            // With small books, only accounts are announced.
+            // Only accounts can have been announced, as is usual with small books.
             memory.prefetch(linked, linkedCount);
         }
         linkedCount = 0;
@@ -190,8 +190,8 @@ public final class BookPrefetcher
     }
 
     /**
-     * Reads the records that earlier steps gathered. Also reads each order's neighbours, level, account and balance,
-     * and the account's orders beside one that closes.
+     * Reads the records that earlier steps gathered, and each order's neighbours, level, account and balance. For an
+     * order that closes, it adds the neighbours in the account's list. For a lone order, it adds the price page.
      */
     private void readNeighbours()
     {
@@ -218,10 +218,10 @@ public final class BookPrefetcher
         memory.prefetch(linked, refCount);
         ubs.prefetchAccounts(accounts, count);
         ubs.prefetchBalances(balances, count);
-        readLeftPages();
+        readPagesOfLoneOrders();
     }
 
-    private void readLeftPages()
+    private void readPagesOfLoneOrders()
     {
         long read = 0;
         for (int i = 0; i < aloneCount; i++)
