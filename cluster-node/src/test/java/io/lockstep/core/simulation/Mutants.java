@@ -119,7 +119,7 @@ final class Mutants
         add("older move takes it back", "OrderCommandHandler.java",
             "command.requestTimeNs <= target.requestTimeNs() ||", "command.requestTimeNs < 0 ||");
         add("moved post only takes", "OrderCommandHandler.java",
-            ".isReachedBy(priceTicks)", ".isReachedBy(target.priceTicks())");
+            ".isReachedBy(priceTicks))", ".isReachedBy(target.priceTicks()))");
         add("moved buyer keeps what it held", "OrderCommandHandler.java",
             "target.onMove(priceTicks, addedAmount,", "target.onMove(priceTicks, 0,");
         add("repeat is a new order", "order/OrderRegistry.java",
