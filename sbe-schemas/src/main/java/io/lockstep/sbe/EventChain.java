@@ -112,11 +112,27 @@ public final class EventChain
      */
     private static long next(final long previousHash, final byte[] array, final long start, final int length)
     {
+        // Nearly every event is a whole number of words. A path shared with the others costs it about 40 instructions.
+        if (0 == (length & Long.BYTES - 1))
+        {
+            return finish(mixWords(array, start, length, length, previousHash));
+        }
+        return nextOfOddLength(previousHash, array, start, length);
+    }
+
+    private static long nextOfOddLength(final long previousHash, final byte[] array, final long start, final int length)
+    {
         final int oddLength = length & Long.BYTES - 1;
         final int wordsLength = length - oddLength;
+        final long lastWord = joint(word(array, start + wordsLength - Long.BYTES), previousHash, oddLength);
+        return finish(mixOdd(mixWords(array, start, length, wordsLength, lastWord), previousHash, oddLength));
+    }
+
+    /** Hashes the whole words of an event. {@code lastWord} replaces the word in which the hash field begins. */
+    private static long mixWords(
+        final byte[] array, final long start, final int length, final int wordsLength, final long lastWord)
+    {
         final long end = start + wordsLength;
-        final long lastWord =
-            0 == oddLength ? previousHash : joint(word(array, end - Long.BYTES), previousHash, oddLength);
         long hash = (length < STRIPE_LENGTH ? PRIME_5 : mixStripes(array, start, wordsLength, lastWord)) + length;
 
         // At most three words follow the stripes. The set-up of a compiled loop would cost more than they do.
@@ -133,10 +149,10 @@ public final class EventChain
         {
             hash = mix(hash, lastWord);
         }
-        return finish(0 == oddLength ? hash : mixOdd(hash, previousHash, oddLength));
+        return hash;
     }
 
-    /** Hashes the whole stripes of an event. {@code lastWord} replaces the word in which the hash field begins. */
+    /** Hashes the whole stripes, with {@code lastWord} as in {@link #mixWords}. */
     private static long mixStripes(final byte[] array, final long start, final int wordsLength, final long lastWord)
     {
         long lane1 = PRIME_1 + PRIME_2;
