@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
 import java.math.BigInteger;
+import java.nio.ByteOrder;
 
 /**
  * The hash chain that links each event to all earlier ones: XXH64 (seed 0) over the event's bytes, with the previous
@@ -18,6 +19,7 @@ public final class EventChain
     /** Bytes at the end of every event that hold its hash. */
     public static final int HASH_LENGTH = Long.BYTES;
 
+    private static final boolean IS_LITTLE_ENDIAN = ByteOrder.LITTLE_ENDIAN == ByteOrder.nativeOrder();
     private static final long PRIME_1 = 0x9E3779B185EBCA87L;
     private static final long PRIME_2 = 0xC2B2AE3D27D4EB4FL;
     private static final long PRIME_3 = 0x165667B19E3779F9L;
@@ -180,9 +182,11 @@ public final class EventChain
         return merge(lane1, lane2, lane3, lane4);
     }
 
+    /** The overload that takes a byte order is two calls deeper. In a node, that exceeds C2's inlining depth. */
     private static long word(final byte[] array, final long address)
     {
-        return UnsafeApi.getLongUnaligned(array, address, false);
+        final long word = UnsafeApi.getLongUnaligned(array, address);
+        return IS_LITTLE_ENDIAN ? word : Long.reverseBytes(word);
     }
 
     /**
