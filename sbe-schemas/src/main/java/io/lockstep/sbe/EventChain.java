@@ -114,7 +114,8 @@ public final class EventChain
      */
     private static long next(final long previousHash, final byte[] array, final long start, final int length)
     {
-        // Nearly every event is a whole number of words. A path shared with the others costs it about 40 instructions.
+        // Nearly every event is a whole number of words. Sharing a path with other lengths would add about 40
+        // instructions to each.
         if (0 == (length & Long.BYTES - 1))
         {
             return finish(mixWords(array, start, length, length, previousHash));
@@ -122,6 +123,7 @@ public final class EventChain
         return nextOfOddLength(previousHash, array, start, length);
     }
 
+    /** Hashes an event whose length is not a multiple of 8. */
     private static long nextOfOddLength(final long previousHash, final byte[] array, final long start, final int length)
     {
         final int oddLength = length & Long.BYTES - 1;
@@ -130,7 +132,12 @@ public final class EventChain
         return finish(mixOdd(mixWords(array, start, length, wordsLength, lastWord), previousHash, oddLength));
     }
 
-    /** Hashes the whole words of an event. {@code lastWord} replaces the word in which the hash field begins. */
+    /**
+     * Returns the unfinished hash of an event's whole words.
+     *
+     * @param wordsLength the event's length, rounded down to a multiple of 8.
+     * @param lastWord replaces the word in which the hash field begins.
+     */
     private static long mixWords(
         final byte[] array, final long start, final int length, final int wordsLength, final long lastWord)
     {
@@ -182,7 +189,10 @@ public final class EventChain
         return merge(lane1, lane2, lane3, lane4);
     }
 
-    /** The overload that takes a byte order is two calls deeper. In a node, that exceeds C2's inlining depth. */
+    /**
+     * Converts the byte order itself. {@code getLongUnaligned} with a byte order nests two more calls, which exceeds
+     * C2's inlining depth in a node.
+     */
     private static long word(final byte[] array, final long address)
     {
         final long word = UnsafeApi.getLongUnaligned(array, address);
