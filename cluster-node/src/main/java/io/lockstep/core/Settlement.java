@@ -43,46 +43,53 @@ final class Settlement
         final Order buyer = isTakerBuyer ? taker : maker;
         final Order seller = isTakerBuyer ? maker : taker;
         assert invariants.maySettle(buyer, seller, lots, priceTicks);
-        final long lotAmount = lots * instrument.quotePerTickLot();
-        final long quoteAmount = priceTicks * lotAmount;
-        final long baseAmount = lots * instrument.basePerLot();
-        final long buyerRefund = refund(buyer, lots, priceTicks, lotAmount, quoteAmount);
-        final Account buyerAccount = buyer.owner();
-        final Account sellerAccount = seller.owner();
-        final int buyerFeePpm = feePpm(instrument, buyerAccount, isTakerBuyer && !isAuction);
-        final int sellerFeePpm = feePpm(instrument, sellerAccount, !isTakerBuyer && !isAuction);
-        final long buyerFee = fee(baseAmount, buyerFeePpm, instrument.revenueBaseHandle());
-        final long sellerFee = fee(quoteAmount, sellerFeePpm, instrument.revenueQuoteHandle());
-
         trade.tradeId = state.nextTradeId++;
         trade.priceTicks = priceTicks;
         trade.lots = lots;
-        trade.quoteAmount = quoteAmount;
-        trade.baseAmount = baseAmount;
-        trade.buyerFee = buyerFee;
-        trade.sellerFee = sellerFee;
-        trade.buyerRefund = buyerRefund;
         trade.buyer = buyer;
         trade.seller = seller;
         trade.takerSide = taker.side();
         trade.isAuction = isAuction;
         trade.isCreditingFirstFills = Feature.UNFILLED_ORDER_COUNT.isOn(state.featureLevel);
 
-        ubs.settleDebit(buyer.payHandle(), quoteAmount, buyerRefund, trade.buyerQuote);
-        ubs.settleCredit(buyer.receiveHandle(), baseAmount - buyerFee, trade.buyerBase);
-        ubs.settleDebit(seller.payHandle(), baseAmount, 0, trade.sellerBase);
-        ubs.settleCredit(seller.receiveHandle(), quoteAmount - sellerFee, trade.sellerQuote);
-        credit(instrument.revenueBaseHandle(), buyerFee, trade.revenueBase);
-        credit(instrument.revenueQuoteHandle(), sellerFee, trade.revenueQuote);
-
+        // Each result is stored at once. With more values live together, C2 spills more registers.
+        final long lotAmount = lots * instrument.quotePerTickLot();
+        final long quoteAmount = priceTicks * lotAmount;
+        final long baseAmount = lots * instrument.basePerLot();
+        final long buyerRefund = refund(buyer, lots, priceTicks, lotAmount, quoteAmount);
+        trade.quoteAmount = quoteAmount;
+        trade.baseAmount = baseAmount;
+        trade.buyerRefund = buyerRefund;
         buyer.onFill(lots, quoteAmount, quoteAmount + buyerRefund);
         seller.onFill(lots, quoteAmount, baseAmount);
-        trade.buyerAccountSeq = buyerAccount.nextAccountSeq();
-        trade.sellerAccountSeq = sellerAccount.nextAccountSeq();
         // A balance's hold is shared by its orders, so UBSCore cannot see that one order has overspent.
         Invariants.require((buyer.heldAmount() | seller.heldAmount()) >= 0, "a fill spends at most its orders' holds");
+
+        final Account buyerAccount = buyer.owner();
+        trade.buyerAccountId = buyerAccount.accountId();
+        trade.buyerAccountSeq = buyerAccount.nextAccountSeq();
+        final int buyerFeePpm = feePpm(instrument, buyerAccount, isTakerBuyer && !isAuction);
+        trade.buyerFee = fee(baseAmount, buyerFeePpm, instrument.revenueBaseHandle());
+
+        final Account sellerAccount = seller.owner();
+        trade.sellerAccountId = sellerAccount.accountId();
+        trade.sellerAccountSeq = sellerAccount.nextAccountSeq();
+        final int sellerFeePpm = feePpm(instrument, sellerAccount, !isTakerBuyer && !isAuction);
+        trade.sellerFee = fee(quoteAmount, sellerFeePpm, instrument.revenueQuoteHandle());
+
+        changeBalances(instrument);
         assert invariants.isSettled(trade);
         return trade;
+    }
+
+    private void changeBalances(final Instrument instrument)
+    {
+        ubs.settleDebit(trade.buyer.payHandle(), trade.quoteAmount, trade.buyerRefund, trade.buyerQuote);
+        ubs.settleCredit(trade.buyer.receiveHandle(), trade.baseAmount - trade.buyerFee, trade.buyerBase);
+        ubs.settleDebit(trade.seller.payHandle(), trade.baseAmount, 0, trade.sellerBase);
+        ubs.settleCredit(trade.seller.receiveHandle(), trade.quoteAmount - trade.sellerFee, trade.sellerQuote);
+        credit(instrument.revenueBaseHandle(), trade.buyerFee, trade.revenueBase);
+        credit(instrument.revenueQuoteHandle(), trade.sellerFee, trade.revenueQuote);
     }
 
     private void credit(final int revenueHandle, final long fee, final BalanceLeg after)

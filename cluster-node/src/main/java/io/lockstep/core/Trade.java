@@ -24,6 +24,8 @@ public final class Trade
     long buyerFee;
     long sellerFee;
     long buyerRefund;
+    long buyerAccountId;
+    long sellerAccountId;
     long buyerAccountSeq;
     long sellerAccountSeq;
     Order buyer;
@@ -76,6 +78,16 @@ public final class Trade
     public long buyerRefund()
     {
         return buyerRefund;
+    }
+
+    public long buyerAccountId()
+    {
+        return buyerAccountId;
+    }
+
+    public long sellerAccountId()
+    {
+        return sellerAccountId;
     }
 
     public long buyerAccountSeq()

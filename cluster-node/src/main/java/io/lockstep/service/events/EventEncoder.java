@@ -602,8 +602,8 @@ public final class EventEncoder extends ControlEventEncoder
         putLong(body + TradeEncoder.quoteAmountEncodingOffset(), trade.quoteAmount());
         putLong(body + TradeEncoder.buyerOrderIdEncodingOffset(), buyer.orderId());
         putLong(body + TradeEncoder.sellerOrderIdEncodingOffset(), seller.orderId());
-        putLong(body + TradeEncoder.buyerAccountIdEncodingOffset(), buyer.accountId());
-        putLong(body + TradeEncoder.sellerAccountIdEncodingOffset(), seller.accountId());
+        putLong(body + TradeEncoder.buyerAccountIdEncodingOffset(), trade.buyerAccountId());
+        putLong(body + TradeEncoder.sellerAccountIdEncodingOffset(), trade.sellerAccountId());
         putLong(body + TradeEncoder.buyerAccountSeqEncodingOffset(), trade.buyerAccountSeq());
         putLong(body + TradeEncoder.sellerAccountSeqEncodingOffset(), trade.sellerAccountSeq());
         putLong(body + TradeEncoder.buyerLeavesQuantityEncodingOffset(), instrument.quantity(buyer.leavesLots()));
