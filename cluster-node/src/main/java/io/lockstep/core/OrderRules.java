@@ -207,10 +207,14 @@ final class OrderRules
         final boolean isConditional = NULL_VALUE != command.stopPrice;
         draft.stopTicks = NULL_VALUE;
         draft.priceTicks = NULL_VALUE;
-        draft.limitTicks = edgeTicks(instrument, draft.side);
-        if (NULL_VALUE != command.price)
+        if (NULL_VALUE == command.price)
+        {
+            draft.limitTicks = edgeTicks(instrument, draft.side);
+        }
+        else
         {
             final long priceTicks = instrument.ticks(command.price);
+            draft.limitTicks = priceTicks;
             final RejectCode code = isConditional ? checkPrice(command.price, priceTicks, instrument) :
                 checkLimitPrice(command.price, priceTicks, instrument);
             if (RejectCode.NONE != code)
@@ -218,7 +222,6 @@ final class OrderRules
                 return code;
             }
             draft.priceTicks = priceTicks;
-            draft.limitTicks = priceTicks;
         }
         if (isConditional)
         {

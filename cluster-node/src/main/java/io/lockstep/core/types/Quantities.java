@@ -56,6 +56,10 @@ public final class Quantities
      */
     public static long shareRoundedDown(final long amount, final long ppm)
     {
+        if (amount <= MAX_FAST_PPM_AMOUNT)
+        {
+            return amount * ppm / PPM;
+        }
         final long whole = amount / PPM;
         final long rest = amount % PPM;
         return whole * ppm + rest * ppm / PPM;
