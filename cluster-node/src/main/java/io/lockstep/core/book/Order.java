@@ -193,6 +193,12 @@ public final class Order extends OffHeapRecord
         putInt(CODES, isSet ? codes() | flag : codes() & ~flag);
     }
 
+    /** Whether the order has none of the rare fields, and a client order id of at most 16 characters. */
+    public boolean isPlain()
+    {
+        return !is(OrderCodes.EXTENDED);
+    }
+
     /** Returns the reference to the extension record, or 0. */
     int extension()
     {
@@ -261,12 +267,15 @@ public final class Order extends OffHeapRecord
     /** Returns a reused object, valid until the next call on this order. */
     public RequestId clientOrderId()
     {
-        final long word0 = getLong(ID_WORD_0);
-        if (!is(OrderCodes.EXTENDED))
-        {
-            return clientOrderId.set(word0, getLong(ID_WORD_1), 0, 0, 0);
-        }
-        return OrderExtensionCodec.getId(memory, BookAllocator.offset(extension()), word0, clientOrderId);
+        return isPlain() ? plainClientOrderId() :
+            OrderExtensionCodec.getId(memory, BookAllocator.offset(extension()), getLong(ID_WORD_0), clientOrderId);
+    }
+
+    /** As {@link #clientOrderId}, if {@link #isPlain}. The JIT compiler then knows that the later words are 0. */
+    public RequestId plainClientOrderId()
+    {
+        assert isPlain();
+        return clientOrderId.set(getLong(ID_WORD_0), getLong(ID_WORD_1), 0, 0, 0);
     }
 
     /** Whether this order has the given account and client order id. */

@@ -12,6 +12,7 @@ import io.lockstep.core.types.CloseReason;
 import io.lockstep.core.types.ExchangeLimits;
 import io.lockstep.core.types.OrderLimits;
 import io.lockstep.core.types.OrderStatus;
+import io.lockstep.core.types.Quantities;
 import io.lockstep.core.types.RejectCode;
 import io.lockstep.core.types.RequestId;
 import io.lockstep.core.ubs.Account;
@@ -466,16 +467,39 @@ public final class EventEncoder extends ControlEventEncoder
             WireValues.price(instrument, order.priceTicks()));
         putLong(body + OrderAcceptedEncoder.quantityEncodingOffset(),
             WireValues.quantity(instrument, order.quantityLots()));
+        putLong(body + OrderAcceptedEncoder.holdAmountEncodingOffset(), order.heldAmount());
+        put(body + OrderAcceptedEncoder.balanceEncodingOffset(), after);
+        putLong(body + OrderAcceptedEncoder.holdAssetIdEncodingOffset(),
+            join(holdAsset, instrument.instrumentId()));
+        if (order.isPlain())
+        {
+            putPlainTerms(body, order);
+        }
+        else
+        {
+            putRareTerms(body, order, instrument);
+        }
+    }
+
+    /** Writes the same bytes as {@link #putRareTerms}, without a check for each field. */
+    private static void putPlainTerms(final long body, final Order order)
+    {
+        putLong(body + OrderAcceptedEncoder.quoteQuantityEncodingOffset(), Quantities.NULL_VALUE);
+        putLong(body + OrderAcceptedEncoder.stopPriceEncodingOffset(), Quantities.NULL_VALUE);
+        putLong(body + OrderAcceptedEncoder.displayQuantityEncodingOffset(), Quantities.NULL_VALUE);
+        putLong(body + OrderAcceptedEncoder.expireTimeNsEncodingOffset(), Quantities.NULL_VALUE);
+        EventWordPacker.put(
+            body + OrderAcceptedEncoder.sideEncodingOffset(), order.wireCodes(), order.plainClientOrderId());
+    }
+
+    private static void putRareTerms(final long body, final Order order, final Instrument instrument)
+    {
         putLong(body + OrderAcceptedEncoder.quoteQuantityEncodingOffset(), order.quoteQuantity());
         putLong(body + OrderAcceptedEncoder.stopPriceEncodingOffset(),
             WireValues.price(instrument, order.stopPriceTicks()));
         putLong(body + OrderAcceptedEncoder.displayQuantityEncodingOffset(),
             WireValues.quantity(instrument, order.displayLots()));
         putLong(body + OrderAcceptedEncoder.expireTimeNsEncodingOffset(), order.expireTimeNs());
-        putLong(body + OrderAcceptedEncoder.holdAmountEncodingOffset(), order.heldAmount());
-        put(body + OrderAcceptedEncoder.balanceEncodingOffset(), after);
-        putLong(body + OrderAcceptedEncoder.holdAssetIdEncodingOffset(),
-            join(holdAsset, instrument.instrumentId()));
         EventWordPacker.put(body + OrderAcceptedEncoder.sideEncodingOffset(), order.wireCodes(), order.clientOrderId());
     }
 
