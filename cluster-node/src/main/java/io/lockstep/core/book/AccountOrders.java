@@ -13,9 +13,8 @@ public final class AccountOrders
     }
 
     /** Appends an order to its account's list. Its id must be higher than all ids in the list. */
-    public void append(final Order order)
+    public void append(final Account account, final Order order)
     {
-        final Account account = order.owner();
         final int last = account.lastOrder();
         order.previousOfAccount(last);
         order.nextOfAccount(Order.NONE);
@@ -31,9 +30,8 @@ public final class AccountOrders
         }
     }
 
-    public void remove(final Order order)
+    public void remove(final Account account, final Order order)
     {
-        final Account account = order.owner();
         final int previous = order.previousOfAccount();
         final int next = order.nextOfAccount();
         account.addOpenOrders(-1);

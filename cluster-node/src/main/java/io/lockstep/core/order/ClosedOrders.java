@@ -68,7 +68,12 @@ public final class ClosedOrders
     }
 
     void add(
-        final Order order, final long idHash, final OrderStatus status, final CloseReason reason, final ChainRole role)
+        final Account owner,
+        final Order order,
+        final long idHash,
+        final OrderStatus status,
+        final CloseReason reason,
+        final ChainRole role)
     {
         if (WINDOW == size)
         {
@@ -79,7 +84,7 @@ public final class ClosedOrders
         size++;
         unlistedIdHashes[unlistedCount] = ClientIdHash.narrow(idHash);
         unlistedBuckets[unlistedCount++] = (int)order.orderId() & MASK;
-        count(order.owner());
+        count(owner);
         if (0 == (next & (BATCH - 1) / 2))
         {
             doBatchWork();
@@ -122,9 +127,11 @@ public final class ClosedOrders
     /** Adds the current batch of orders to the hash chains and the Bloom filter. */
     private void listLatest()
     {
-        for (int i = 0; i < unlistedCount; i++)
+        final int count = unlistedCount;
+        final int first = next - count;
+        for (int i = 0; i < count; i++)
         {
-            final int index = next - unlistedCount + i & MASK;
+            final int index = first + i & MASK;
             final int position = index + 1;
             final Order latest = ring.at(index);
             final int bucket = unlistedBuckets[i];

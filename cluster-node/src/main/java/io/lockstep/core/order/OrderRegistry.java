@@ -209,8 +209,9 @@ public final class OrderRegistry
 
     private void addToOwner(final Order order)
     {
-        byAccount.append(order);
-        index.onOpened(order.owner(), order);
+        final Account owner = order.owner();
+        byAccount.append(owner, order);
+        index.onOpened(owner, order);
     }
 
     /**
@@ -250,15 +251,18 @@ public final class OrderRegistry
      */
     public void end(final Order order, final OrderStatus status, final CloseReason reason, final ChainRole role)
     {
-        final long idHash = hash.wide(order.accountId(), order.clientOrderId());
+        final Account owner = order.owner();
+        // Both branches give the same hash. The first compiles to fewer instructions.
+        final long idHash = order.isPlain() ? hash.wide(owner.accountId(), order.plainClientOrderId()) :
+            hash.wide(owner.accountId(), order.clientOrderId());
         if (order.isListed())
         {
             openCount--;
             openById.remove(order);
-            byAccount.remove(order);
-            index.onClosed(order.owner(), order, ClientIdHash.narrow(idHash));
+            byAccount.remove(owner, order);
+            index.onClosed(owner, order, ClientIdHash.narrow(idHash));
         }
-        closed.add(order, idHash, status, reason, role);
+        closed.add(owner, order, idHash, status, reason, role);
     }
 
     public void discard(final Order order)

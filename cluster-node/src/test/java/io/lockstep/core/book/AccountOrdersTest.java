@@ -33,10 +33,10 @@ class AccountOrdersTest
     {
         assertEquals(List.of(), idsOf(7));
         final Order order = samples.create(3, 1);
-        orders.append(order);
+        orders.append(order.owner(), order);
         assertEquals(List.of(), idsOf(7));
         assertEquals(List.of(3L), idsOf(1));
-        orders.remove(order);
+        orders.remove(order.owner(), order);
         assertEquals(List.of(), idsOf(1));
     }
 
@@ -54,13 +54,15 @@ class AccountOrdersTest
             if (known.isEmpty() || random.nextInt(100) < addPercent)
             {
                 known.put(id, samples.create(id, accountIndex).ref());
-                orders.append(samples.at(known.get(id)));
+                final Order order = samples.at(known.get(id));
+                orders.append(order.owner(), order);
             }
             else
             {
                 final long at = random.nextInt(3) == 0 ? known.lastKey() :
                     known.ceilingKey(1 + random.nextLong(known.lastKey()));
-                orders.remove(samples.at(known.remove(at)));
+                final Order order = samples.at(known.remove(at));
+                orders.remove(order.owner(), order);
             }
             if (id % 97 == 0)
             {

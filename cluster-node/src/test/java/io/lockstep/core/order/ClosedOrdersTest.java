@@ -107,7 +107,7 @@ class ClosedOrdersTest
         // Ids are not in the order of ending, as orders rest for some time.
         final Order order = samples.create(orderId(index), owner);
         final long wideHash = (long)idHash(index) << Integer.SIZE;
-        closed.add(order, wideHash, OrderStatus.CANCELED, CloseReason.USER_REQUEST, ChainRole.UNKNOWN);
+        closed.add(order.owner(), order, wideHash, OrderStatus.CANCELED, CloseReason.USER_REQUEST, ChainRole.UNKNOWN);
         samples.memory.discard(order);
     }
 
