@@ -94,11 +94,14 @@ public final class EventBatch
         Invariants.require(position + frameLength == endPosition, "the stream position matches the events");
         claimedPosition = endPosition;
         final long frame = address + position - startPosition;
-        // Zero the frame's alignment padding, as in Aeron's log buffer. Four words cover the longest padding, and cost
-        // less than a loop.
+        // Zero the frame's alignment padding, as in Aeron's log buffer. Two or four words cover it, and cost less
+        // than a loop. The condition is constant where C2 inlines this method.
         final long end = frame + frameLength;
-        putLong(end - 32, 0);
-        putLong(end - 24, 0);
+        if (frameLength - DataHeaderFlyweight.HEADER_LENGTH - eventLength > 16)
+        {
+            putLong(end - 32, 0);
+            putLong(end - 24, 0);
+        }
         putLong(end - 16, 0);
         putLong(end - 8, 0);
         putLong(frame, DATA_FRAME | DataHeaderFlyweight.HEADER_LENGTH + eventLength);
