@@ -33,6 +33,7 @@ public final class OffHeapMemory
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final Allocation allocation = new Allocation();
+    private final long alignment;
     private OffHeapRecord[] views = new OffHeapRecord[4];
     private int viewCount;
     private long address;
@@ -44,8 +45,24 @@ public final class OffHeapMemory
 
     public OffHeapMemory(final long initialLength)
     {
+        this(initialLength, ALIGNMENT);
+    }
+
+    private OffHeapMemory(final long initialLength, final long alignment)
+    {
+        this.alignment = alignment;
         CLEANER.register(this, allocation);
         resize(initialLength);
+    }
+
+    /**
+     * Returns a block for a table of fixed size. A large one starts at the boundary of a huge page, so that
+     * {@link #preTouch} can put all of it on huge pages.
+     */
+    public static OffHeapMemory forTable(final long length)
+    {
+        final boolean fillsHugePage = length >= HugePageAdviser.PAGE_LENGTH;
+        return new OffHeapMemory(length, fillsHugePage ? HugePageAdviser.PAGE_LENGTH : ALIGNMENT);
     }
 
     /** Grows the block to at least this length. The length doubles, so growth is rare. */
@@ -78,8 +95,8 @@ public final class OffHeapMemory
     private void reserve(final long newReservedLength)
     {
         final long oldShift = address - allocation.start;
-        allocation.start = UnsafeApi.reallocateMemory(allocation.start, newReservedLength + 2 * ALIGNMENT);
-        address = allocation.start + ALIGNMENT - 1 & -ALIGNMENT;
+        allocation.start = UnsafeApi.reallocateMemory(allocation.start, alignment + newReservedLength + ALIGNMENT);
+        address = allocation.start + alignment - 1 & -alignment;
         if (length > 0 && address - allocation.start != oldShift)
         {
             UnsafeApi.copyMemory(allocation.start + oldShift, address, length);
@@ -111,7 +128,7 @@ public final class OffHeapMemory
      */
     public OffHeapMemory preTouch()
     {
-        if (length > HugePageAdviser.PAGE_LENGTH)
+        if (length >= HugePageAdviser.PAGE_LENGTH)
         {
             HugePageAdviser.advise(address, length);
         }

@@ -37,7 +37,7 @@ final class ClosedOrderIdFilter
     {
         // With half as many groups, 3.5 % of new ids pass the filter, and each then takes several cache misses.
         final int groupCount = Math.max(1, capacity / CHAINS);
-        groups = new OffHeapMemory((long)groupCount * Group.LENGTH).clear();
+        groups = OffHeapMemory.forTable((long)groupCount * Group.LENGTH).preTouch();
         group = new Group(groups);
         groupMask = groupCount - 1;
         clearingIds = Math.max(1, groupCount / GROUPS_CLEARED_PER_ID);

@@ -451,7 +451,7 @@ public final class TradedIdLog
 
         Index(final int bucketCount)
         {
-            super(new OffHeapMemory((long)bucketCount * LENGTH), LENGTH);
+            super(OffHeapMemory.forTable((long)bucketCount * LENGTH), LENGTH);
             bucketMask = bucketCount - 1;
         }
 

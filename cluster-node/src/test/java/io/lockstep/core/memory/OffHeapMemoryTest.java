@@ -1,5 +1,6 @@
 package io.lockstep.core.memory;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -16,23 +17,41 @@ class OffHeapMemoryTest
 {
     private static final long LENGTH = 64 << 20;
 
-    @Test
-    void shouldAskForHugePagesAndZeroAFixedBlock() throws IOException
+    @BeforeEach
+    void requireHugePages()
     {
         assumeTrue(Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage")), "the kernel has no huge pages");
         assumeFalse(System.getenv().getOrDefault("GLIBC_TUNABLES", "").contains("hugetlb"), "glibc gives the advice");
+    }
+
+    @Test
+    void shouldAskForHugePagesAndZeroAFixedBlock() throws IOException
+    {
         final OffHeapMemory memory = new OffHeapMemory(LENGTH);
         memory.putLong(LENGTH - Long.BYTES, 1);
-        final Set<String> before = advisedMappings();
+        final long advisedLength = LENGTH - HugePageAdviser.PAGE_LENGTH;
+        final Set<String> before = advisedMappings(advisedLength);
 
         memory.preTouch();
 
-        assertEquals(1, advisedMappings().stream().filter((range) -> !before.contains(range)).count());
+        assertEquals(1, advisedMappings(advisedLength).stream().filter((range) -> !before.contains(range)).count());
         assertEquals(0, memory.getLong(LENGTH - Long.BYTES));
     }
 
-    /** The mappings with the kernel's flag for this advice that are a block without its unaligned ends. */
-    private static Set<String> advisedMappings() throws IOException
+    @Test
+    void shouldAskForHugePagesForTheWholeOfATable() throws IOException
+    {
+        final OffHeapMemory memory = OffHeapMemory.forTable(LENGTH);
+        final Set<String> before = advisedMappings(LENGTH);
+
+        memory.preTouch();
+
+        assertEquals(1, advisedMappings(LENGTH).stream().filter((range) -> !before.contains(range)).count());
+        assertEquals(0, memory.getLong(LENGTH - Long.BYTES));
+    }
+
+    /** The mappings with the kernel's flag for this advice that cover a block, or at least this much of it. */
+    private static Set<String> advisedMappings(final long minLength) throws IOException
     {
         final Set<String> ranges = new HashSet<>();
         String range = "";
@@ -48,8 +67,7 @@ class OffHeapMemoryTest
             {
                 length = 1024 * Long.parseLong(words[1]);
             }
-            else if ("VmFlags:".equals(words[0]) && line.contains(" hg") &&
-                (LENGTH == length || LENGTH - HugePageAdviser.PAGE_LENGTH == length))
+            else if ("VmFlags:".equals(words[0]) && line.contains(" hg") && length >= minLength && length <= LENGTH)
             {
                 ranges.add(range);
             }
