@@ -56,8 +56,7 @@ final class ClosedOrderIdFilter
 
     private static long bitsOf(final long spread)
     {
-        return 1L << spread | 1L << (spread >>> 6) | 1L << (spread >>> 12) | 1L << (spread >>> 18) |
-            1L << (spread >>> 24) | 1L << (spread >>> 58);
+        return BloomMasks.longMask((int)spread);
     }
 
     private Group group(final long spread)

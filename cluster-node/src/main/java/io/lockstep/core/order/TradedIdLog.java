@@ -375,7 +375,7 @@ public final class TradedIdLog
     /** Four of 32 bits. They depend neither on the key's flag nor on its bucket. */
     private static int filterBits(final long key)
     {
-        return 1 << (int)(key >>> 1) | 1 << (int)(key >>> 6) | 1 << (int)(key >>> 11) | 1 << (int)(key >>> 16);
+        return BloomMasks.intMask((int)key >>> 1);
     }
 
     private static int unlistedWord(final long key)
@@ -468,7 +468,7 @@ public final class TradedIdLog
 
         Index atBucketOf(final long key)
         {
-            moveTo((long)((int)(key >>> Integer.SIZE) & bucketMask) * LENGTH);
+            moveTo(Integer.toUnsignedLong((int)(key >>> Integer.SIZE) & bucketMask) * LENGTH);
             return this;
         }
 
