@@ -52,7 +52,7 @@ final class Settlement
         trade.isAuction = isAuction;
         trade.isCreditingFirstFills = Feature.UNFILLED_ORDER_COUNT.isOn(state.featureLevel);
 
-        // Each result is stored at once. With more values live together, C2 spills more registers.
+        // Each result goes into the trade as soon as it is known, so that C2 spills fewer registers.
         final long lotAmount = lots * instrument.quotePerTickLot();
         final long quoteAmount = priceTicks * lotAmount;
         final long baseAmount = lots * instrument.basePerLot();

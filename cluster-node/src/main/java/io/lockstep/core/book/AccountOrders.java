@@ -13,16 +13,17 @@ public final class AccountOrders
     }
 
     /** Appends an order to its account's list. Its id must be higher than all ids in the list. */
-    public void append(final Account account, final Order order)
+    public void append(final Account owner, final Order order)
     {
-        final int last = account.lastOrder();
+        assert owner.accountIndex() == order.accountIndex();
+        final int last = owner.lastOrder();
         order.previousOfAccount(last);
         order.nextOfAccount(Order.NONE);
-        account.lastOrder(order.ref());
-        account.addOpenOrders(1);
+        owner.lastOrder(order.ref());
+        owner.addOpenOrders(1);
         if (Order.NONE == last)
         {
-            account.firstOrder(order.ref());
+            owner.firstOrder(order.ref());
         }
         else
         {
@@ -30,14 +31,15 @@ public final class AccountOrders
         }
     }
 
-    public void remove(final Account account, final Order order)
+    public void remove(final Account owner, final Order order)
     {
+        assert owner.accountIndex() == order.accountIndex();
         final int previous = order.previousOfAccount();
         final int next = order.nextOfAccount();
-        account.addOpenOrders(-1);
+        owner.addOpenOrders(-1);
         if (Order.NONE == previous)
         {
-            account.firstOrder(next);
+            owner.firstOrder(next);
         }
         else
         {
@@ -45,7 +47,7 @@ public final class AccountOrders
         }
         if (Order.NONE == next)
         {
-            account.lastOrder(previous);
+            owner.lastOrder(previous);
         }
         else
         {

@@ -3,8 +3,8 @@ package io.lockstep.core.order;
 import io.lockstep.core.types.Hashing64;
 
 /**
- * Selects a key's bits in a Bloom filter of one word. A mask is a rotation of a precomputed pattern, which takes a
- * quarter of the instructions of setting each bit. The filters are not replicated state, so the patterns may change.
+ * Selects a key's bits in a Bloom filter of one word. A mask is a rotation of a precomputed pattern, because setting
+ * the bits one by one takes many more instructions. The filters are not replicated state, so the patterns may change.
  */
 final class BloomMasks
 {
@@ -37,6 +37,7 @@ final class BloomMasks
         return Integer.rotateLeft(INT_PATTERNS[hash & PATTERNS - 1], hash >>> Byte.SIZE);
     }
 
+    /** Sets pseudo-random bits until there are enough. The number seeds them. */
     private static long pattern(final int number, final int bitCount, final int width)
     {
         long pattern = 0;

@@ -75,6 +75,7 @@ public final class ClosedOrders
         final CloseReason reason,
         final ChainRole role)
     {
+        assert owner.accountIndex() == order.accountIndex();
         if (WINDOW == size)
         {
             leaveWindow();

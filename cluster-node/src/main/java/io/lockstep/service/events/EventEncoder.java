@@ -477,11 +477,11 @@ public final class EventEncoder extends ControlEventEncoder
         }
         else
         {
-            putRareTerms(body, order, instrument);
+            putAnyTerms(body, order, instrument);
         }
     }
 
-    /** Writes the same bytes as {@link #putRareTerms}, without a check for each field. */
+    /** For a plain order, writes the same bytes as {@link #putAnyTerms}, without a check for each field. */
     private static void putPlainTerms(final long body, final Order order)
     {
         putLong(body + OrderAcceptedEncoder.quoteQuantityEncodingOffset(), Quantities.NULL_VALUE);
@@ -492,7 +492,7 @@ public final class EventEncoder extends ControlEventEncoder
             body + OrderAcceptedEncoder.sideEncodingOffset(), order.wireCodes(), order.plainClientOrderId());
     }
 
-    private static void putRareTerms(final long body, final Order order, final Instrument instrument)
+    private static void putAnyTerms(final long body, final Order order, final Instrument instrument)
     {
         putLong(body + OrderAcceptedEncoder.quoteQuantityEncodingOffset(), order.quoteQuantity());
         putLong(body + OrderAcceptedEncoder.stopPriceEncodingOffset(),
