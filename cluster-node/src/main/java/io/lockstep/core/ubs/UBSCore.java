@@ -41,6 +41,7 @@ public final class UBSCore
     private final OffHeapMemory balances = new OffHeapMemory(64L * Balance.LENGTH);
     private final HashIndex accountById = new HashIndex(128);
     private final HashIndex balanceByOwner = new HashIndex(128);
+    private final AccountIndexCache indexes = new AccountIndexCache();
     private final BalanceHandleCache handles = new BalanceHandleCache();
     private final long[] netDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];
     private final Account view = new Account(accounts);
@@ -57,6 +58,11 @@ public final class UBSCore
     /** Returns the index of the account, or {@link #NO_ACCOUNT}. */
     public int accountIndex(final long accountId)
     {
+        final int cached = indexes.get(accountId);
+        if (NO_ACCOUNT != cached)
+        {
+            return cached;
+        }
         final int likely = accountById.firstReference(Hashing64.mix(0, accountId)) - 1;
         return NO_ACCOUNT == likely || view.at(likely).accountId() == accountId ? likely : searchAccount(accountId);
     }
@@ -78,7 +84,8 @@ public final class UBSCore
     /** For prefetching: returns the likely index of the account, or {@link #NO_ACCOUNT}, without reading a record. */
     public int peekAccount(final long accountId)
     {
-        return (int)accountById.peek(Hashing64.mix(0, accountId)) - 1;
+        final int cached = indexes.get(accountId);
+        return NO_ACCOUNT != cached ? cached : (int)accountById.peek(Hashing64.mix(0, accountId)) - 1;
     }
 
     /** Returns the account, or null. The flyweight is valid until the next call on this class. */
@@ -116,6 +123,7 @@ public final class UBSCore
         final int accountIndex = accountCount++;
         accounts.ensure((long)accountCount * Account.LENGTH);
         accountById.add(Hashing64.mix(0, accountId), accountIndex + 1);
+        indexes.onCreated(accountId, accountIndex);
         return view.at(accountIndex).create(accountId, feeGroupId);
     }
 
