@@ -193,7 +193,7 @@ public final class Order extends OffHeapRecord
         putInt(CODES, isSet ? codes() | flag : codes() & ~flag);
     }
 
-    /** Whether the order has no extension record. It then has no rare field, and an id of at most 16 characters. */
+    /** Whether the order has no extension record. It then has no rare field, and a short client order id. */
     public boolean isPlain()
     {
         return !is(OrderCodes.EXTENDED);
@@ -225,7 +225,7 @@ public final class Order extends OffHeapRecord
         return owner().accountId();
     }
 
-    /** Returns a flyweight over the order's account, valid until this flyweight moves to another order. */
+    /** Returns a flyweight over the order's account, valid until this {@code Order} moves to another order. */
     public Account owner()
     {
         return account.at(accountIndex());
@@ -271,7 +271,7 @@ public final class Order extends OffHeapRecord
             OrderExtensionCodec.getId(memory, BookAllocator.offset(extension()), getLong(ID_WORD_0), clientOrderId);
     }
 
-    /** As {@link #clientOrderId}, if {@link #isPlain}. C2 then knows that the id's last three words are 0. */
+    /** Returns the client order id of a plain order. C2 then knows that its last three words are 0. */
     public RequestId plainClientOrderId()
     {
         assert isPlain();

@@ -37,7 +37,7 @@ final class BloomMasks
         return Integer.rotateLeft(INT_PATTERNS[hash & PATTERNS - 1], hash >>> Byte.SIZE);
     }
 
-    /** Sets pseudo-random bits until there are enough. The number seeds them. */
+    /** Returns {@code bitCount} pseudo-random bits among the lowest {@code width}, seeded by {@code number}. */
     private static long pattern(final int number, final int bitCount, final int width)
     {
         long pattern = 0;

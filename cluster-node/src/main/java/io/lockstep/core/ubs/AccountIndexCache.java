@@ -3,18 +3,19 @@ package io.lockstep.core.ubs;
 import java.util.Arrays;
 
 /**
- * Caches the indexes of accounts with small ids in an array, indexed by id. A hit needs no hash and no key comparison,
- * and the array is denser than a hash table. Indexes never change, so no entry goes stale.
+ * Maps small account ids to account indexes with an array. A hit needs no hash and no key comparison, and the array is
+ * denser than a hash table. An account's index never changes, so no entry goes stale.
  * <p>
- * The array grows with the number of accounts, so it suits ids that are counted up. Ids beyond its end are not cached.
+ * The array grows with the number of accounts, so it suits ids that are counted up from near 0. Ids beyond its end are
+ * not cached.
  */
 final class AccountIndexCache
 {
-    /** Bounds the copy that one command may have to wait for. */
+    /** Limits the array, because a command waits while it is copied to grow. */
     static final int MAX_IDS = 65_536;
     static final int MIN_IDS = 4_096;
 
-    /** Each entry is the index + 1, or 0. */
+    /** By account id: the account's index + 1, or 0 if it is not cached. */
     private int[] entries = new int[MIN_IDS];
 
     /** Returns {@link UBSCore#NO_ACCOUNT} on a miss, although the account may exist. */
@@ -23,12 +24,16 @@ final class AccountIndexCache
         return covers(accountId) ? entries[(int)accountId] - 1 : UBSCore.NO_ACCOUNT;
     }
 
-    private boolean covers(final long accountId)
+    /** @param accountIndex may be {@link UBSCore#NO_ACCOUNT}, which leaves the id uncached. */
+    void put(final long accountId, final int accountIndex)
     {
-        return Long.compareUnsigned(accountId, entries.length) < 0;
+        if (covers(accountId))
+        {
+            entries[(int)accountId] = accountIndex + 1;
+        }
     }
 
-    /** If the id is beyond the array now, the account stays uncached when the array grows. */
+    /** Grows the array to between two and four entries for each account, and caches the new one. */
     void onCreated(final long accountId, final int accountIndex)
     {
         final int length = Math.min(MAX_IDS, 4 * Integer.highestOneBit(accountIndex));
@@ -36,9 +41,11 @@ final class AccountIndexCache
         {
             entries = Arrays.copyOf(entries, length);
         }
-        if (covers(accountId))
-        {
-            entries[(int)accountId] = accountIndex + 1;
-        }
+        put(accountId, accountIndex);
+    }
+
+    private boolean covers(final long accountId)
+    {
+        return Long.compareUnsigned(accountId, entries.length) < 0;
     }
 }

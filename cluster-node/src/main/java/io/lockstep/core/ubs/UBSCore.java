@@ -41,7 +41,7 @@ public final class UBSCore
     private final OffHeapMemory balances = new OffHeapMemory(64L * Balance.LENGTH);
     private final HashIndex accountById = new HashIndex(128);
     private final HashIndex balanceByOwner = new HashIndex(128);
-    private final AccountIndexCache indexes = new AccountIndexCache();
+    private final AccountIndexCache indexCache = new AccountIndexCache();
     private final BalanceHandleCache handles = new BalanceHandleCache();
     private final long[] netDeposits = new long[ExchangeLimits.MAX_ASSETS + 1];
     private final Account view = new Account(accounts);
@@ -58,13 +58,16 @@ public final class UBSCore
     /** Returns the index of the account, or {@link #NO_ACCOUNT}. */
     public int accountIndex(final long accountId)
     {
-        final int cached = indexes.get(accountId);
+        final int cached = indexCache.get(accountId);
         if (NO_ACCOUNT != cached)
         {
             return cached;
         }
         final int likely = accountById.firstReference(Hashing64.mix(0, accountId)) - 1;
-        return NO_ACCOUNT == likely || view.at(likely).accountId() == accountId ? likely : searchAccount(accountId);
+        final int accountIndex =
+            NO_ACCOUNT == likely || view.at(likely).accountId() == accountId ? likely : searchAccount(accountId);
+        indexCache.put(accountId, accountIndex);
+        return accountIndex;
     }
 
     private int searchAccount(final long accountId)
@@ -84,7 +87,7 @@ public final class UBSCore
     /** For prefetching: returns the likely index of the account, or {@link #NO_ACCOUNT}, without reading a record. */
     public int peekAccount(final long accountId)
     {
-        final int cached = indexes.get(accountId);
+        final int cached = indexCache.get(accountId);
         return NO_ACCOUNT != cached ? cached : (int)accountById.peek(Hashing64.mix(0, accountId)) - 1;
     }
 
@@ -123,7 +126,7 @@ public final class UBSCore
         final int accountIndex = accountCount++;
         accounts.ensure((long)accountCount * Account.LENGTH);
         accountById.add(Hashing64.mix(0, accountId), accountIndex + 1);
-        indexes.onCreated(accountId, accountIndex);
+        indexCache.onCreated(accountId, accountIndex);
         return view.at(accountIndex).create(accountId, feeGroupId);
     }
 

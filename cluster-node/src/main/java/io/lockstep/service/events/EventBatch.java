@@ -95,7 +95,7 @@ public final class EventBatch
         claimedPosition = endPosition;
         final long frame = address + position - startPosition;
         // Zero the frame's alignment padding, as in Aeron's log buffer. Two or four words cover it, and cost less
-        // than a loop. Each type of event has a constant length, so C2 removes the branch after inlining.
+        // than a loop. The frequent events have constant lengths, so C2 removes the branch after inlining.
         final long end = frame + frameLength;
         if (frameLength - DataHeaderFlyweight.HEADER_LENGTH - eventLength > 16)
         {

@@ -41,6 +41,7 @@ class AccountIndexCacheTest
         {
             assertEquals(index, ubs.accountIndex(ids[index]));
         }
+        assertEquals(0, ubs.peekAccount(ids[0]));
     }
 
     @Test
@@ -54,6 +55,7 @@ class AccountIndexCacheTest
         }
 
         assertEquals(0, ubs.accountIndex(MIN_IDS));
+        assertEquals(0, ubs.accountIndex(MIN_IDS), "the first lookup has cached it");
         assertEquals(NO_ACCOUNT, ubs.accountIndex(MIN_IDS + 1));
     }
 }

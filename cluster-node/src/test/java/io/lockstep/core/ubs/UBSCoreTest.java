@@ -6,6 +6,8 @@ import io.lockstep.core.types.InvariantViolation;
 import io.lockstep.core.types.RequestId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -20,6 +22,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The last line of defence of the balances. No command reaches it while the handlers' own checks are right. */
 class UBSCoreTest
 {
+    /** Too large for the {@link AccountIndexCache}, so it is found in the hash table. */
+    private static final long UNCACHED_ID = 1L << 40;
     private static final int ASSET = 3;
 
     private final UBSCore ubs = new UBSCore();
@@ -47,10 +51,12 @@ class UBSCoreTest
     void shouldTellApartAccountsWhoseHashesShareTheirUpperHalf()
     {
         final long step = BigInteger.valueOf(Hashing64.mix(0, 1)).modInverse(BigInteger.TWO.pow(64)).longValue();
-        assertEquals(Hashing64.mix(0, 7) >>> 32, Hashing64.mix(0, 7 - step) >>> 32);
-        assertEquals(UBSCore.NO_ACCOUNT, ubs.accountIndex(7 - step));
-        final int other = ubs.createAccount(7 - step, 0).accountIndex();
-        assertEquals(List.of(account, other), List.of(ubs.accountIndex(7), ubs.accountIndex(7 - step)));
+        final long id = UNCACHED_ID + 7;
+        assertEquals(Hashing64.mix(0, id) >>> 32, Hashing64.mix(0, id - step) >>> 32);
+        final int first = ubs.createAccount(id, 0).accountIndex();
+        assertEquals(UBSCore.NO_ACCOUNT, ubs.accountIndex(id - step));
+        final int other = ubs.createAccount(id - step, 0).accountIndex();
+        assertEquals(List.of(first, other), List.of(ubs.accountIndex(id), ubs.accountIndex(id - step)));
     }
 
     @Test
@@ -113,12 +119,13 @@ class UBSCoreTest
         assertEquals(9, ubs.accountAt(account).forgottenRequestTimeNs());
     }
 
-    @Test
-    void shouldKeepTheBalancesOfManyAccountsApart()
+    @ParameterizedTest
+    @ValueSource(longs = {0, UNCACHED_ID})
+    void shouldKeepTheBalancesOfManyAccountsApart(final long baseId)
     {
         for (int id = 300; id > 7; id--)
         {
-            final int index = ubs.createAccount(id, 0).accountIndex();
+            final int index = ubs.createAccount(baseId + id, 0).accountIndex();
             ubs.deposit(ubs.openBalance(index, 1), id, leg);
             ubs.deposit(ubs.openBalance(index, ExchangeLimits.MAX_ASSETS), 1, leg);
         }
@@ -126,11 +133,11 @@ class UBSCoreTest
         final int[] assetIds = new int[ExchangeLimits.MAX_ASSETS];
         for (int id = 8; id <= 300; id++)
         {
-            assertEquals(id, ubs.available(ubs.balance(ubs.accountIndex(id), 1)));
-            assertEquals(id, ubs.accountAt(ubs.accountsById()[id - 7]).accountId());
+            assertEquals(id, ubs.available(ubs.balance(ubs.accountIndex(baseId + id), 1)));
+            assertEquals(baseId + id, ubs.accountAt(ubs.accountsById()[id - 7]).accountId());
             assertArrayEquals(
                 new int[]{1, ExchangeLimits.MAX_ASSETS},
-                Arrays.copyOf(assetIds, ubs.copyAssetIds(ubs.accountIndex(id), assetIds)));
+                Arrays.copyOf(assetIds, ubs.copyAssetIds(ubs.accountIndex(baseId + id), assetIds)));
         }
         assertTrue(ubs.hasRoomFor(ExchangeLimits.MAX_BALANCES - ubs.balanceCount()));
         assertFalse(ubs.hasRoomFor(ExchangeLimits.MAX_BALANCES - ubs.balanceCount() + 1));
