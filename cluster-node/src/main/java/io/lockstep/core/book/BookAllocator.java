@@ -191,7 +191,7 @@ public final class BookAllocator
             order.addExtension(takeRecord());
             order.rename(clientOrderId);
         }
-        order.addToCounters(decrementedLots, amendments);
+        OrderExtensionCodec.addToCounters(memory, offset(order.extension()), decrementedLots, amendments);
     }
 
     /** Converts an open order that is in no price level to other units. Its values must be multiples of them. */

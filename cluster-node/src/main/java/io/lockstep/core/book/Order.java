@@ -441,13 +441,6 @@ public final class Order extends OffHeapRecord
         return getExtendedInt(OrderExtensionCodec.AMENDMENT_COUNT);
     }
 
-    void addToCounters(final long lots, final int amendments)
-    {
-        final long offset = BookAllocator.offset(extension());
-        memory.putLong(offset + OrderExtensionCodec.DECREMENTED_LOTS, decrementedLots() + lots);
-        memory.putInt(offset + OrderExtensionCodec.AMENDMENT_COUNT, amendmentCount() + amendments);
-    }
-
     /** Whether the order has an option, or a counter that is not 0. */
     public boolean hasExtras()
     {
@@ -600,8 +593,7 @@ public final class Order extends OffHeapRecord
     public void onFill(final long lots, final long quoteAmount, final long spentHold)
     {
         putLong(CUM_LOTS, cumLots() + lots);
-        // The same funds can trade repeatedly and overflow this sum. The sum appears only in reports, so it is safe to
-        // cap it at Long.MAX_VALUE.
+        // The same funds can trade repeatedly and overflow this sum. It appears only in reports, so a cap is safe.
         final long cumQuoteAmount = cumQuoteAmount();
         putLong(CUM_QUOTE_AMOUNT,
             quoteAmount > Long.MAX_VALUE - cumQuoteAmount ? Long.MAX_VALUE : cumQuoteAmount + quoteAmount);

@@ -161,4 +161,10 @@ final class OrderExtensionCodec
         memory.putLong(offset + ID_WORD_3, id.word3());
         memory.putInt(offset + ID_WORD_4, id.word4());
     }
+
+    static void addToCounters(final OffHeapMemory memory, final long offset, final long lots, final int amendments)
+    {
+        memory.putLong(offset + DECREMENTED_LOTS, memory.getLong(offset + DECREMENTED_LOTS) + lots);
+        memory.putInt(offset + AMENDMENT_COUNT, memory.getInt(offset + AMENDMENT_COUNT) + amendments);
+    }
 }
