@@ -1,11 +1,15 @@
 package io.lockstep.core.ubs;
 
+import io.lockstep.core.types.Hashing64;
 import org.junit.jupiter.api.Test;
+
+import java.math.BigInteger;
 
 import static io.lockstep.core.ubs.AccountIndexCache.MAX_IDS;
 import static io.lockstep.core.ubs.AccountIndexCache.MIN_IDS;
 import static io.lockstep.core.ubs.UBSCore.NO_ACCOUNT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 class AccountIndexCacheTest
 {
@@ -41,21 +45,25 @@ class AccountIndexCacheTest
         {
             assertEquals(index, ubs.accountIndex(ids[index]));
         }
-        assertEquals(0, ubs.peekAccount(ids[0]));
     }
 
+    /** Two ids collide, so a peek at the hash table returns the wrong account. Only the cache gives the right one. */
     @Test
-    void shouldFindAnAccountThatWasCreatedBeforeTheCacheCoveredItsId()
+    void shouldCacheOnLookupAnAccountThatWasCreatedBeforeTheArrayCoveredItsId()
     {
+        final long step = BigInteger.valueOf(Hashing64.mix(0, 1)).modInverse(BigInteger.TWO.pow(64)).longValue();
         final UBSCore ubs = new UBSCore();
-        ubs.createAccount(MIN_IDS, 0);
+        ubs.createAccount(MIN_IDS - step, 0);
+        final int index = ubs.createAccount(MIN_IDS, 0).accountIndex();
         for (int id = 1; id < MIN_IDS; id++)
         {
             ubs.createAccount(id, 0);
         }
+        assertNotEquals(index, ubs.peekAccount(MIN_IDS));
 
-        assertEquals(0, ubs.accountIndex(MIN_IDS));
-        assertEquals(0, ubs.accountIndex(MIN_IDS), "the first lookup has cached it");
+        assertEquals(index, ubs.accountIndex(MIN_IDS));
+
+        assertEquals(index, ubs.peekAccount(MIN_IDS));
         assertEquals(NO_ACCOUNT, ubs.accountIndex(MIN_IDS + 1));
     }
 }
