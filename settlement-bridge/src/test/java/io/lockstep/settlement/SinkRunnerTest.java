@@ -263,7 +263,8 @@ class SinkRunnerTest
         start();
         awaitEvent(first, fresh.size());
         awaitEvent(second, fresh.size());
-        assertEquals(77, journal.chainId());
+        // The sinks may have read the events from the nodes, before the tail has journalled one.
+        await().atMost(20, TimeUnit.SECONDS).until(journal::chainId, (chainId) -> 77 == chainId);
     }
 
     @Test
@@ -336,6 +337,7 @@ class SinkRunnerTest
         first.wipe("");
         start();
         awaitEvent(first, 300);
+        await().atMost(20, TimeUnit.SECONDS).until(() -> tailStarts.size() > 1);
         assertEquals(List.of(0L, 300L), tailStarts, "the journal is kept");
     }
 
@@ -444,6 +446,7 @@ class SinkRunnerTest
         awaitEvent(first, 400);
         awaitEvent(second, 400);
         tail.journalDamaged("a test says so");
+        await().atMost(20, TimeUnit.SECONDS).until(() -> tailStarts.size() > 1);
         cluster.addAll(events.subList(400, 500));
         awaitEvent(first, 500);
         awaitEvent(second, 500);
