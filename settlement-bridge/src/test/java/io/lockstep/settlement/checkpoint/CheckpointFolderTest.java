@@ -9,13 +9,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import javax.crypto.Mac;
 
@@ -79,27 +79,46 @@ class CheckpointFolderTest
     }
 
     @Test
-    void shouldPassOverAFileWithAnyByteChangedOrCutOff() throws IOException
+    void shouldFallBackToAnOlderFileIfTheNewestIsDamaged() throws IOException
     {
-        final Path file = newest(folder).file();
-        final byte[] bytes = Files.readAllBytes(file);
-        for (int i = 0; i < bytes.length; i++)
+        try (RandomAccessFile file = new RandomAccessFile(newest(folder).file().toFile(), "rw"))
         {
-            replace(file, Arrays.copyOf(bytes, i));
-            assertEquals(mark(9), newest(folder).mark(), "cut at " + i);
-
-            final byte[] changed = bytes.clone();
-            changed[i] ^= 1;
-            replace(file, changed);
-            assertEquals(mark(9), newest(folder).mark(), "changed at " + i);
+            flipBit(file, file.length() / 2);
+            assertEquals(mark(9), newest(folder).mark());
+            file.setLength(1);
+            assertEquals(mark(9), newest(folder).mark());
         }
     }
 
-    /** Deletes first, because ext4 flushes a file that is truncated and rewritten. */
-    private static void replace(final Path file, final byte[] bytes) throws IOException
+    @Test
+    void shouldPassOverAFileWithAnyByteChangedOrCutOff(@TempDir final Path own) throws IOException
     {
-        Files.delete(file);
-        Files.write(file, bytes);
+        // With an older file in the folder, each of the many thousand cases would check that one too.
+        final CheckpointFolder single = new CheckpointFolder(own, "verify", dir.resolve("key"));
+        try (RandomAccessFile file = new RandomAccessFile(single.save(mark(10), "state").toFile(), "rw"))
+        {
+            for (long i = 0; i < file.length(); i++)
+            {
+                flipBit(file, i);
+                assertNull(newest(single), "changed at " + i);
+                flipBit(file, i);
+            }
+            assertEquals(mark(10), newest(single).mark());
+
+            for (long length = file.length() - 1; length >= 0; length--)
+            {
+                file.setLength(length);
+                assertNull(newest(single), "cut at " + length);
+            }
+        }
+    }
+
+    private static void flipBit(final RandomAccessFile file, final long offset) throws IOException
+    {
+        file.seek(offset);
+        final int value = file.read();
+        file.seek(offset);
+        file.write(value ^ 1);
     }
 
     @Test
