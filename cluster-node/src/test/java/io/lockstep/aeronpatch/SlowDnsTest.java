@@ -76,7 +76,14 @@ class SlowDnsTest
             () -> IntStream.range(0, nodeCount).allMatch((id) -> null != tracker(id).clients().get(CLIENT_HOST)));
         stallLookups();
 
-        cluster.kill(leaderId);
+        // A node in this JVM can take longer to close than a session lasts without a keep-alive.
+        final CompletableFuture<Void> kill = CompletableFuture.runAsync(() -> cluster.kill(leaderId));
+        Await.until("the leader is closed", () ->
+        {
+            client.poll();
+            return kill.isDone();
+        });
+        kill.get();
         new TestTrading(client).stateHash();
 
         assertEquals(sessionId, client.sessionId());
