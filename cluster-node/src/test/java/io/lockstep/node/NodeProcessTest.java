@@ -46,7 +46,7 @@ class NodeProcessTest
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-            "-XX:+UseSerialGC", "-Xmx256m",
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m",
             "-cp", System.getProperty("java.class.path"),
             ExchangeNode.class.getName()));
         command.addAll(List.of(args));

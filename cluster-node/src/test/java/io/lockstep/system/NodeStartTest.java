@@ -52,7 +52,7 @@ class NodeStartTest
         final String released = NodeProcesses.classPathWith(
             Stream.of("cluster-node", "sbe-schemas/runtime", "sbe-schemas")
             .map((module) -> Path.of(checkout, module, "target", "classes")).toArray(Path[]::new));
-        nodes = new NodeProcesses(dir);
+        nodes = new NodeProcesses(dir).jvmOptions(NodeProcesses.BASIC_OPTIONS);
         try (TestCluster cluster = TestCluster.prepare(1))
         {
             cluster.configure(Map.of("snapshot.mode", "pause"));

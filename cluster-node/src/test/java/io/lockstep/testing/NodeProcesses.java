@@ -26,6 +26,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Runs the nodes of a {@link TestCluster} as processes, of this build or of a release. */
 public final class NodeProcesses implements AutoCloseable
 {
+    public static final List<String> BASIC_OPTIONS = List.of(
+        "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
+        "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
+        "-XX:+UseSerialGC", "-Xmx256m");
+
+    private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
+
     /** Folders and jars of this build. */
     private static final Pattern OWN_CLASSES = Pattern.compile("[/\\\\]target[/\\\\]");
 
@@ -33,10 +40,8 @@ public final class NodeProcesses implements AutoCloseable
     private final Map<Integer, Integer> httpPorts = new HashMap<>();
     private final Path dir;
     private final List<String> wrapper;
-    private List<String> jvmOptions = List.of(
-        "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-        "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-        "-XX:+UseSerialGC", "-Xmx256m");
+    /** Most tests end before C2 repays its processor time. */
+    private List<String> jvmOptions = Stream.concat(BASIC_OPTIONS.stream(), Stream.of(C1_ONLY)).toList();
 
     /** @param dir receives the configurations and the logs. */
     public NodeProcesses(final Path dir)
