@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A follower gives up its leader while the log still flows, as it does when a network is slow and not dead. */
 @Tag("system")
+@Tag("slow")
 @Timeout(240)
 class AbandonedLeaderTest
 {
@@ -30,7 +31,6 @@ class AbandonedLeaderTest
     private static final int FALSE_ALARMS = 5;
 
     @Test
-    @Tag("slow")
     void shouldRejoinAfterEveryFalseAlarm() throws Exception
     {
         try (TestCluster cluster = TestCluster.launch(NODES))

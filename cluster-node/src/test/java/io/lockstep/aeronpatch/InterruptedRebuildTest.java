@@ -32,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An empty node replicates the log of a cluster whose term 0 is empty, and has to begin again. */
 @Tag("system")
+@Tag("slow")
 @Timeout(120)
 class InterruptedRebuildTest
 {

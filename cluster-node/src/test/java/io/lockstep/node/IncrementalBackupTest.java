@@ -244,6 +244,7 @@ class IncrementalBackupTest
     }
 
     @Test
+    @Tag("slow")
     void shouldRestoreWithoutTheEventsThatTheArchiveHasAndFetchThemFromThere() throws IOException
     {
         tradeIntoSegment(1);

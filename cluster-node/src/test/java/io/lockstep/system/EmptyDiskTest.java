@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A node that starts without data reports its rebuild, and no node logs an error. */
 @Tag("system")
+@Tag("slow")
 @Timeout(180)
 class EmptyDiskTest
 {

@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Only the log is fsynced before commit. Log replay regenerates the events that a power loss destroys. */
 @Tag("system")
+@Tag("slow")
 @Timeout(120)
 class LostEventsTest
 {

@@ -42,6 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A standby follows a cluster through failures, a new cluster starts from its copy, and the old one is closed. */
 @Tag("system")
+@Tag("slow")
 @Timeout(300)
 class StandbyTest
 {
@@ -89,7 +90,6 @@ class StandbyTest
     }
 
     @Test
-    @Tag("slow")
     void shouldCloseTheOldSiteWhenItComesBack() throws Exception
     {
         try (TestCluster old = TestCluster.launch(1); TestStandby standby = new TestStandby(old))
@@ -142,7 +142,6 @@ class StandbyTest
     /** A copy that is catching up is written long after it was last complete. Earlier releases noted no time. */
     @ParameterizedTest
     @CsvSource({"true, last known to be complete", "false, last written"})
-    @Tag("slow")
     void shouldKeepItsLagAcrossARestart(final boolean isNoted, final String age) throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))
@@ -174,7 +173,6 @@ class StandbyTest
     }
 
     @Test
-    @Tag("slow")
     void shouldPurgeItsLogAndCopyAnewWhenTheNodesHavePurgedTheirs() throws Exception
     {
         try (TestCluster old = TestCluster.launch(1); TestStandby standby = new TestStandby(old))
@@ -214,7 +212,6 @@ class StandbyTest
     /** With a restart, the new cluster's term is lower than the lost one's. */
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
-    @Tag("slow")
     void shouldKeepItsCopyWhenTheClusterHasLostItsLog(final boolean wasRestarted, final boolean isStandbyDown)
         throws IOException
     {
@@ -302,7 +299,6 @@ class StandbyTest
 
     /** A cluster of one node plays node 0: a leader of another history, in a later term, that never times out. */
     @Test
-    @Tag("slow")
     void shouldFollowAndFenceBesideALeaderOfAnEarlierCluster() throws IOException
     {
         try (TestCluster earlier = TestCluster.launch(1); TestCluster cluster = TestCluster.launch(NODES))
@@ -342,7 +338,6 @@ class StandbyTest
 
     @ParameterizedTest
     @CsvSource({"false, holds its log up to the closure", "true, WARNING: the last leader that answered may have"})
-    @Tag("slow")
     void shouldCloseALeaderWhosePeersDoNotAnswer(final boolean isWiped, final String summary) throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(1); TestStandby standby = new TestStandby(cluster))

@@ -37,6 +37,7 @@ class BenchmarksJarIT
     }
 
     @Test
+    @Tag("slow")
     void shouldSampleABookACodecAndThreeNodes() throws Exception
     {
         run("BookLatency encodeNewOrder RoundTrip -p nodes=durable-backoff -bm sample -f 1 -prof gc -rf json" +

@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a trade costs the store follows its rows and values, which need no store to count. */
 @Tag("system")
+@Tag("slow")
 class CompactRowCountTest
 {
     private final Map<Table, long[]> counts = new EnumMap<>(Table.class);

@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Replays on a real node and gateway, as a bot sees them. */
 @Tag("system")
+@Tag("slow")
 class FileReplayTest
 {
     private static final double FULL_SPEED = 1_000_000;

@@ -512,6 +512,7 @@ class CqlHistoryStoreTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFindOneOrderListByEitherId()
     {
         try (CqlHistoryStore history = open())
@@ -670,6 +671,7 @@ class CqlHistoryStoreTest
 
     /** The first half was written by a release that did not know the tables. */
     @Test
+    @Tag("slow")
     void shouldSayWhereTheHistoryOfAnUpgradedStoreBegins() throws Exception
     {
         final String keyspace = "upgraded";

@@ -69,6 +69,7 @@ class CqlSchemaTest
 
     /** One keyspace goes through its whole life, because creating the tables takes seconds. */
     @Test
+    @Tag("slow")
     void shouldCreateReopenAndRebuildWithPermissionsOnTheKeyspaceAlone() throws Exception
     {
         final List<SettlementEvent> events = EventStreamFixture.random(3, 200).events();

@@ -387,6 +387,7 @@ class CqlSinkTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFillAKeyspaceAgainThatWasDropped() throws Exception
     {
         final SettlementConfiguration configuration = configuration("dropped");
@@ -435,6 +436,7 @@ class CqlSinkTest
 
     /** Its rows are written to the new tables, but what came before them is missing there. */
     @Test
+    @Tag("slow")
     void shouldNotSayOfAStoreThatWasEmptiedMeanwhileThatItHasEverything() throws Exception
     {
         final SettlementConfiguration configuration = TestConfiguration.with("cql.contact", cassandra.contact(),

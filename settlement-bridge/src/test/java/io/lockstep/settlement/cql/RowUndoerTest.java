@@ -134,6 +134,7 @@ class RowUndoerTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveTheRowsOfTheSurvivingHistoryAlsoAfterCrashes()
     {
         final int first = Integer.getInteger("undo.first", 1);

@@ -63,6 +63,7 @@ class MeasurementRunnerTest
 
     @Test
     @Tag("system")
+    @Tag("slow")
     void shouldCompareWithABaselineInSeveralJvms() throws IOException
     {
         final EngineCommandFactory java = new EngineCommandFactory(

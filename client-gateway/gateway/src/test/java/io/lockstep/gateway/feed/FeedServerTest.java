@@ -94,6 +94,7 @@ class FeedServerTest
     }
 
     @Test
+    @Tag("slow")
     void shouldSendTheSameBytesThroughAKilledLeaderAndARestart() throws IOException, InterruptedException
     {
         launchCluster(3);
@@ -145,6 +146,7 @@ class FeedServerTest
     }
 
     @Test
+    @Tag("slow")
     void shouldNotContinueTheCheckpointOfAnotherHistory() throws IOException
     {
         launchCluster(1);

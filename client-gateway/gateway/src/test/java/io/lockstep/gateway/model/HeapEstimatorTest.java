@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 @Tag("system")
+@Tag("slow")
 class HeapEstimatorTest
 {
     private static final int ACCOUNTS = 10_000;

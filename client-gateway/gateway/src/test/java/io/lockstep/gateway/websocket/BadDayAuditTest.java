@@ -32,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Naive bots are caught and careful ones are not, on real nodes and gateways. */
 @Tag("system")
+@Tag("slow")
 class BadDayAuditTest
 {
     private static BadDayFixture day;

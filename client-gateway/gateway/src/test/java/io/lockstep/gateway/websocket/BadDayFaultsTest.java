@@ -39,6 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each fault of a bad day as clients see it, on real nodes and gateways. */
 @Tag("system")
+@Tag("slow")
 class BadDayFaultsTest
 {
     private static final String LONG = "&maxSeconds=3600";
