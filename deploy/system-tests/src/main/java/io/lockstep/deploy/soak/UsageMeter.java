@@ -1,5 +1,7 @@
 package io.lockstep.deploy.soak;
 
+import io.lockstep.deploy.process.CommandFailure;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +48,7 @@ final class UsageMeter
         this.servers = servers;
     }
 
+    /** @throws CommandFailure if the operation does. */
     Usage measure(final Runnable operation)
     {
         readBytesByPid.clear();
@@ -60,6 +63,10 @@ final class UsageMeter
         {
             sample();
             LockSupport.parkNanos(SAMPLE_INTERVAL_NS);
+        }
+        if (done.isCompletedExceptionally() && done.exceptionNow() instanceof CommandFailure failure)
+        {
+            throw failure;
         }
         done.join();
         sample();
