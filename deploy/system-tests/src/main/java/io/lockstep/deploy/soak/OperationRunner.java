@@ -8,10 +8,13 @@ import io.lockstep.deploy.parts.LocalExchange;
 import io.lockstep.deploy.parts.probe.NodeStatusClient;
 import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.Await;
+import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.soak.UsageMeter.Usage;
+import io.lockstep.status.NodeStatus;
 import io.lockstep.util.UncheckedIo;
+import org.agrona.collections.MutableInteger;
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,12 +25,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Runs an operator's commands on a stopped exchange, as the manual has them, and measures each operation. */
 final class OperationRunner
 {
     /** The first backup, the first verify and the filling of the stores handle the whole history. */
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(6);
+    private static final int MOVE_ATTEMPTS = 3;
 
     private final Map<String, Usage> usages = new LinkedHashMap<>();
     private final Instance instance;
@@ -67,11 +72,10 @@ final class OperationRunner
         exchange.down();
         measure("start", this::up);
 
-        final int leader = new NodeStatusClient(instance).leader();
-        measure("election", () -> lockstep("node", "move-leader"));
-        exchange.killNode(leader);
-        DirectoryTree.delete(instance.data(Instance.node(leader)));
-        measure("replaced node", () -> lockstep("node", "start", Integer.toString(leader)));
+        final int formerLeader = measureElection();
+        exchange.killNode(formerLeader);
+        DirectoryTree.delete(instance.data(Instance.node(formerLeader)));
+        measure("replaced node", () -> lockstep("node", "start", Integer.toString(formerLeader)));
         measure("new gateway", () -> up("--gateways=2"));
         up("--gateways=1");
 
@@ -96,6 +100,56 @@ final class OperationRunner
             verify();
         }
         return usages;
+    }
+
+    /**
+     * Returns the former leader. On busy cores the chosen node can lag or lose the election, and an operator then
+     * repeats the command. Only the move that succeeds is measured.
+     */
+    private int measureElection()
+    {
+        for (int attempt = 1; true; attempt++)
+        {
+            final int leader = awaitLeader();
+            try
+            {
+                measure("election", () -> lockstep("node", "move-leader"));
+                return leader;
+            }
+            catch (final CommandFailure ex)
+            {
+                if (MOVE_ATTEMPTS == attempt)
+                {
+                    throw ex;
+                }
+                progress.say("move " + attempt + " has failed: " + ex.getMessage());
+            }
+        }
+    }
+
+    /** Waits until every node is ready and one leader is confirmed. A node that has exited fails the run. */
+    private int awaitLeader()
+    {
+        final NodeStatusClient client = new NodeStatusClient(instance);
+        final int nodeCount = instance.settings().ports().nodes().size();
+        final MutableInteger leader = new MutableInteger();
+        Await.require(Await.TIMEOUT_MS, () ->
+        {
+            IntStream.range(0, nodeCount).mapToObj(Instance::node).forEach(this::requireRunning);
+            final List<NodeStatus> nodes = IntStream.range(0, nodeCount).mapToObj(client::status).toList();
+            leader.set(NodeStatus.leadershipById(nodes).confirmed().orElse(NodeStatusClient.NO_LEADER));
+            return NodeStatusClient.NO_LEADER != leader.get() &&
+                nodes.stream().allMatch((node) -> node.raft().isReady());
+        }, () -> "the nodes are not all ready under one leader; see " + instance.log(Instance.node(0)));
+        return leader.get();
+    }
+
+    private void requireRunning(final String process)
+    {
+        if (exchange.supervisor().livePid(process).isEmpty())
+        {
+            throw new CommandFailure(process + " has exited; see " + instance.log(process));
+        }
     }
 
     private void up(final String... options)
