@@ -10,6 +10,7 @@ import io.lockstep.deploy.parts.probe.StatusPageClient;
 import io.lockstep.deploy.process.Await;
 import io.lockstep.deploy.process.CommandFailure;
 import io.lockstep.deploy.process.LauncherScript;
+import io.lockstep.deploy.process.LogTail;
 import io.lockstep.deploy.process.Progress;
 import io.lockstep.deploy.soak.UsageMeter.Usage;
 import io.lockstep.status.NodeStatus;
@@ -33,6 +34,9 @@ final class OperationRunner
     /** The first backup, the first verify and the filling of the stores handle the whole history. */
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(6);
     private static final int MOVE_ATTEMPTS = 3;
+    private static final String LOG = "operations";
+    /** The last line of a load whose only fault is that it sent an order late. */
+    private static final String SENT_LATE = "void_reason=less than 99 % of the rate was sent";
 
     private final Map<String, Usage> usages = new LinkedHashMap<>();
     private final Instance instance;
@@ -54,7 +58,7 @@ final class OperationRunner
         isShort = options.isShort();
         release = options.release();
         this.progress = progress;
-        commands = new CommandRunner(instance.log("operations"), TIMEOUT_MS);
+        commands = new CommandRunner(instance.log(LOG), TIMEOUT_MS);
         backups = instance.dir().resolve(UpkeepRunner.BACKUPS);
         // Exclude the stores, because their reads depend on their compactions and not on the operation.
         meter = new UsageMeter(() -> instance.processNames().stream()
@@ -196,10 +200,20 @@ final class OperationRunner
         lockstep("verify", "--checkpoints=" + instance.dir().resolve(UpkeepRunner.CHECKPOINTS));
     }
 
-    /** Returns when the stores have the trades. */
+    /** Returns when the stores have the trades. Their rate does not matter. */
     private void trade()
     {
-        lockstep("load", "--rate=10", "--duration=1", "--warm-up=0", "--accounts=2", "--rows=" + hasStores);
+        try
+        {
+            lockstep("load", "--rate=10", "--duration=1", "--warm-up=0", "--accounts=2", "--rows=" + hasStores);
+        }
+        catch (final CommandFailure ex)
+        {
+            if (!List.of(SENT_LATE).equals(LogTail.lastLines(instance.log(LOG), 1)))
+            {
+                throw ex;
+            }
+        }
     }
 
     private void recover(final String... command)
