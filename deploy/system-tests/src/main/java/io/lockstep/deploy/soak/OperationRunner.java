@@ -35,8 +35,6 @@ final class OperationRunner
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(6);
     private static final int MOVE_ATTEMPTS = 3;
     private static final String LOG = "operations";
-    /** The last line of a load whose only fault is that it sent an order late. */
-    private static final String SENT_LATE = "void_reason=less than 99 % of the rate was sent";
 
     private final Map<String, Usage> usages = new LinkedHashMap<>();
     private final Instance instance;
@@ -122,7 +120,7 @@ final class OperationRunner
             }
             catch (final CommandFailure ex)
             {
-                if (MOVE_ATTEMPTS == attempt)
+                if (MOVE_ATTEMPTS == attempt || !BusyOutcomes.isLostMove(lastLine()))
                 {
                     throw ex;
                 }
@@ -144,7 +142,7 @@ final class OperationRunner
             leader.set(NodeStatus.leadershipById(nodes).confirmed().orElse(NodeStatusClient.NO_LEADER));
             return NodeStatusClient.NO_LEADER != leader.get() &&
                 nodes.stream().allMatch((node) -> node.raft().isReady());
-        }, () -> "the nodes are not all ready under one leader; see " + instance.log(Instance.node(0)));
+        }, () -> "the nodes are not all ready under one leader; see the logs in " + instance.log(LOG).getParent());
         return leader.get();
     }
 
@@ -209,11 +207,17 @@ final class OperationRunner
         }
         catch (final CommandFailure ex)
         {
-            if (!List.of(SENT_LATE).equals(LogTail.lastLines(instance.log(LOG), 1)))
+            if (!BusyOutcomes.isLateLoad(lastLine()))
             {
                 throw ex;
             }
+            progress.say("the orders have traded, but were sent late");
         }
+    }
+
+    private String lastLine()
+    {
+        return String.join("", LogTail.lastLines(instance.log(LOG), 1));
     }
 
     private void recover(final String... command)
