@@ -20,7 +20,6 @@ import io.lockstep.node.storage.StorageContext;
 import io.lockstep.restore.PreparedBackup;
 import io.lockstep.restore.RecordedSegment;
 import io.lockstep.sbe.EventStream;
-import io.lockstep.sbe.common.Side;
 import io.lockstep.testing.Await;
 import io.lockstep.testing.TestClient;
 import io.lockstep.testing.TestCluster;
@@ -59,8 +58,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class PartialCopyTest
 {
     private static final int NODES = 3;
-    /** Each takes a hundred trades. */
-    private static final int ICEBERGS = 1_900;
 
     private static TestCluster cluster;
     private static TestClient client;
@@ -79,13 +76,7 @@ class PartialCopyTest
         cluster.awaitReady();
         client = cluster.connect(TestPrincipals.GATEWAY);
         new TestTrading(client).setUp();
-        final TestTrading filler = new TestTrading(cluster.connect(TestPrincipals.GATEWAY));
-        for (int i = 0; i < ICEBERGS; i++)
-        {
-            filler.sendIceberg(1001, 5_000_000, 100_000, "s" + i);
-            filler.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "b" + i);
-        }
-        filler.limit(1001, Side.SELL, 5_000_000, 10_000, "last");
+        new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).fillEventSegment();
         filledMs = System.currentTimeMillis();
         takeSnapshot();
     }

@@ -43,8 +43,6 @@ class PurgeTest
     private static final int MESSAGE_BYTES = 16_000;
     /** More than a file of the log. */
     private static final int MESSAGES = 4_500;
-    /** Each takes a hundred trades. Their events take more than a file. */
-    private static final int ICEBERGS = 1_900;
 
     private int snapshots;
 
@@ -145,7 +143,7 @@ class PurgeTest
             final TestClient client = cluster.connect(TestPrincipals.GATEWAY);
             final TestTrading trading = new TestTrading(client);
             trading.setUp();
-            fillEvents(new TestTrading(cluster.connect(TestPrincipals.GATEWAY)));
+            new TestTrading(cluster.connect(TestPrincipals.GATEWAY)).fillEventSegment();
             final TestClient bridge = cluster.connect(TestPrincipals.BRIDGE);
             assertSameChain(cluster, trading);
             takeSnapshot(cluster, client);
@@ -176,17 +174,6 @@ class PurgeTest
             assertSameChain(cluster, trading);
             assertTrue(cluster.firstEventPosition(emptied) > 0);
         }
-    }
-
-    /** Trades until there is more than a file of events. */
-    private static void fillEvents(final TestTrading trading)
-    {
-        for (int i = 0; i < ICEBERGS; i++)
-        {
-            trading.sendIceberg(1001, 5_000_000, 100_000, "s" + i);
-            trading.sendLimit(1002, Side.BUY, 5_000_000, 100_000, "b" + i);
-        }
-        trading.limit(1001, Side.SELL, 5_000_000, 10_000, "last");
     }
 
     private static void acknowledge(final TestClient bridge, final ServiceStatus status)

@@ -461,6 +461,20 @@ public final class TestTrading
         client.send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + NewOrderEncoder.BLOCK_LENGTH);
     }
 
+    /** Makes 190,000 trades, whose events fill more than a segment, and waits for the last one. */
+    public void fillEventSegment()
+    {
+        // At one batch a poll, the client would need minutes to read the reports.
+        client.batchesPerPoll(1_000);
+        for (int i = 0; i < 1_900; i++)
+        {
+            sendIceberg(1001, 5_000_000, 100_000, "s" + i);
+            sendLimit(1002, Side.BUY, 5_000_000, 100_000, "b" + i);
+        }
+        limit(1001, Side.SELL, 5_000_000, 10_000, "last");
+        client.discardReplies();
+    }
+
     private NewOrderEncoder encodeLimit(
         final long accountId, final Side side, final long price, final long quantity, final String clientOrderId)
     {
