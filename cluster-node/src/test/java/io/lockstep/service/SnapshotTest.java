@@ -25,6 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -287,6 +288,7 @@ class SnapshotTest
     @Test
     @Tag("system")
     @Tag("slow")
+    @Timeout(600)
     void shouldRefuseARecordOfWhichAnyByteIsNotWhatWasSaved()
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
