@@ -227,7 +227,8 @@ class ClientChannelTest
         for (int i = 0; i < count; i++)
         {
             final TestClient client = cluster.connect(TestPrincipals.TRADER_1001, settings + "|mtu=" + MTU);
-            assertTrue(client.isConnected(), "client " + (clients.size() + 1) + " connects");
+            assertTrue(client.isConnected(),
+                "client " + (clients.size() + 1) + " connects: " + client.connectFailure());
             clients.add(client);
             sell(client);
             publications.add(client.ingress());

@@ -36,6 +36,8 @@ public final class TestClient implements AutoCloseable, EgressListener
     static final String SMALL_TERMS = "term-length=128k";
 
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    /** The driver touches every page of buffers that are not sparse, which can take seconds. */
+    private static final long DENSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long RESEND_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final List<DirectBuffer> replies = new ArrayList<>();
@@ -48,6 +50,7 @@ public final class TestClient implements AutoCloseable, EgressListener
     private final ProofSigner signer;
     private byte[] lastSigned;
     private AeronCluster cluster;
+    private String connectFailure;
     private long nextCorrelationId = 1;
     private int batchesPerPoll = 1;
     private long adminResponseCount;
@@ -86,13 +89,20 @@ public final class TestClient implements AutoCloseable, EgressListener
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0|" + channelSettings)
                 .credentialsSupplier(null == signer ? key : key.withProof(signer))
                 .egressListener(this)
-                .messageTimeoutNs(CONNECT_TIMEOUT_NS));
+                .messageTimeoutNs(channelSettings.contains("sparse=false") ? DENSE_TIMEOUT_NS : CONNECT_TIMEOUT_NS));
             return true;
         }
         catch (final AeronException ex)
         {
+            connectFailure = ex.getMessage();
             return false;
         }
+    }
+
+    /** The reason why the last failed attempt to connect has failed, or null. */
+    public String connectFailure()
+    {
+        return connectFailure;
     }
 
     /**
