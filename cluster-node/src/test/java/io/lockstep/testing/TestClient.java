@@ -36,8 +36,8 @@ public final class TestClient implements AutoCloseable, EgressListener
     static final String SMALL_TERMS = "term-length=128k";
 
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The driver touches every page of buffers that are not sparse, which can take seconds. */
-    private static final long DENSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    /** With {@code sparse=false} the media driver pre-touches the log buffers, which can take seconds. */
+    private static final long TOUCH_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long RESEND_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final List<DirectBuffer> replies = new ArrayList<>();
@@ -89,7 +89,7 @@ public final class TestClient implements AutoCloseable, EgressListener
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0|" + channelSettings)
                 .credentialsSupplier(null == signer ? key : key.withProof(signer))
                 .egressListener(this)
-                .messageTimeoutNs(channelSettings.contains("sparse=false") ? DENSE_TIMEOUT_NS : CONNECT_TIMEOUT_NS));
+                .messageTimeoutNs(channelSettings.contains("sparse=false") ? TOUCH_TIMEOUT_NS : CONNECT_TIMEOUT_NS));
             return true;
         }
         catch (final AeronException ex)
