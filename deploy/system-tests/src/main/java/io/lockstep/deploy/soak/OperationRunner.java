@@ -211,7 +211,7 @@ final class OperationRunner
             {
                 throw ex;
             }
-            progress.say("the orders have traded, but were sent late");
+            progress.say("the load sent its orders late; the operations do not depend on its rate");
         }
     }
 
